@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { runSuite } from '../conformance/harness/runner/suite.ts';
 import type { CreateHooks } from '../conformance/kit/hooks/instance.ts';
 import { SINK_MUTANTS } from '../conformance/sink/builtin.ts';
-import { detailsOf } from '../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../runs/fast-check/details.ts';
 import { hooksSchedules, runSchedule, sinkSchedules } from '../runs/fast-check/index.ts';
 import { ConformanceRun } from '../runs/library/conformance.ts';
 import { MUTANTS, VARIANTS } from '../test/conformance/hooks/mutants.ts';
@@ -29,11 +29,11 @@ const hooks = [
 async function checked(target: string | CreateHooks) {
   const parameters = { seed: 1, numRuns: RUNS, endOnFailure: true };
   return typeof target === 'string'
-    ? await detailsOf(
+    ? await checkWithoutThrowing(
         fc.property(sinkSchedules(), (each) => runSchedule('sink', target, each)),
         parameters,
       )
-    : await detailsOf(
+    : await checkWithoutThrowing(
         fc.property(hooksSchedules(), (each) => runSchedule('hooks', target, each)),
         parameters,
       );

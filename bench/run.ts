@@ -4,9 +4,9 @@
  */
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import { runNamed } from '../scripts/run-named.ts';
+import { runNamedCommand } from '../scripts/run-named.ts';
 
 const files = readdirSync(new URL('.', import.meta.url)).filter((file) => file.endsWith('.ts') && file !== 'run.ts');
 const benchmarks = new Map(files.map((file) => [basename(file, '.ts'), `node --expose-gc --import tsx bench/${file}`]));
 
-process.exitCode = runNamed('bench', benchmarks, process.argv.slice(2));
+process.exitCode = runNamedCommand('bench', benchmarks, process.argv.slice(2));

@@ -9,10 +9,10 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type CreateTarget, inProcessTarget } from '../conformance/harness/process/targets/in-process.ts';
 import { runSuite, type SuiteOptions } from '../conformance/harness/runner/suite.ts';
-import { pooled } from '../conformance/harness/search/pooled.ts';
+import { mapInWorkerPool } from '../conformance/harness/search/pooled.ts';
 import { referenceSink } from '../conformance/sink/builtin.ts';
 import { roleFrom, withTarget } from '../runs/library/target.ts';
-import { matching } from '../scripts/matching.ts';
+import { programsMatching } from '../scripts/matching.ts';
 import { isLeftOut } from '../test/conformance/left-out.ts';
 import { BATCHES, variantOf } from '../test/conformance/model-written-programs.ts';
 import { PROGRAMS, targetOf } from '../test/conformance/programs.ts';
@@ -85,8 +85,8 @@ const FAULTS: readonly Fault[] = [
   })),
 ];
 
-const wanted = matching(FAULTS, positionals[0] ?? '').filter((_, index) => index % Number(values.every) === 0);
-const caught = await pooled(wanted, Number(values.jobs), async ({ batch, name, search }) => {
+const wanted = programsMatching(FAULTS, positionals[0] ?? '').filter((_, index) => index % Number(values.every) === 0);
+const caught = await mapInWorkerPool(wanted, Number(values.jobs), async ({ batch, name, search }) => {
   const folder = mkdtempSync(join(tmpdir(), 'finality-bench-'));
   const found = await search(folder).finally(() => rmSync(folder, { recursive: true, force: true }));
   process.stdout.write(`${batch}/${name}: ${found ?? 'missed'}\n`);

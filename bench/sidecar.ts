@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import pg from 'pg';
 import type { IssuedChild } from '../conformance/harness/simulated/issuer.ts';
 import { shellWord } from '../conformance/io/launch/shell.ts';
-import { procFile } from '../conformance/io/launch/tree.ts';
+import { readProcFile } from '../conformance/io/launch/tree.ts';
 import { ped } from '../test/conformance/kit/parties.ts';
 import { Servers } from '../test/extras/production/conformance/log/servers.ts';
 import { SIDECAR, Site, sidecarOf } from '../test/extras/production/sidecar/sidecars.ts';
@@ -59,7 +59,7 @@ async function rate<Worker>(count: number, workers: readonly Worker[], work: (wo
 
 /** User and system time, which Linux counts in hundredths of a second. */
 function processorMs(pid: number | undefined): number {
-  const [user, system] = procFile(`${pid}/stat`).split(') ')[1]?.split(' ').slice(11) ?? [];
+  const [user, system] = readProcFile(`${pid}/stat`).split(') ')[1]?.split(' ').slice(11) ?? [];
   return 10 * (Number(user) + Number(system));
 }
 

@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { changesBetween, codeAt } from '../runs/fingerprints/work-tree.ts';
+import { changesBetween, repositoryStateAt } from '../runs/fingerprints/work-tree.ts';
 
 const FILES = Number(process.argv[2] ?? 50_000);
 const FOLDERS = 1_000;
@@ -58,15 +58,15 @@ try {
   git('init', '-q');
   write(FILES, 'source', 'first');
   await commit();
-  const first = codeAt(root);
+  const first = repositoryStateAt(root);
   if (first === undefined) throw new Error('git cannot read the repository');
-  measure('the digest of a clean checkout', () => codeAt(root));
+  measure('the digest of a clean checkout', () => repositoryStateAt(root));
   write(200, 'source', 'second');
   write(200, 'new', 'second');
-  measure('the digest with 400 edited or new files', () => codeAt(root));
+  measure('the digest with 400 edited or new files', () => repositoryStateAt(root));
   await commit();
   measure('the digest, and its comparison with another commit', () =>
-    changesBetween(root, first, codeAt(root) ?? first),
+    changesBetween(root, first, repositoryStateAt(root) ?? first),
   );
 } finally {
   rmSync(root, { recursive: true, force: true });

@@ -6,32 +6,33 @@ import { Command, CommanderError, Help, Option } from 'commander';
 import { exemptLoopbackFromProxies } from '../conformance/io/proxies.ts';
 import { removeOutputsNamedIn } from '../runs/earlier-outputs.ts';
 import { EXIT, exitCodeAfterFailedWrite } from '../runs/exit.ts';
-import { systemReason } from '../runs/files.ts';
+import { fileErrorText } from '../runs/files.ts';
 import { InputError } from '../runs/input-error.ts';
 import type { LintError } from '../runs/inputs/composite-file.ts';
 import { NOTICES } from '../runs/notices.ts';
-import { concealingArguments } from '../runs/secrets.ts';
+import { secretHiderForArguments } from '../runs/secrets.ts';
 import { judges } from '../runs/store/judging-commands.ts';
 import { VERSION } from '../runs/version.ts';
-import { commandLine } from './options/command-line.ts';
-import { COMMANDS, PURPOSE, USES, type Use } from './options/command-list.ts';
+import { splitCommandLine } from './options/command-line.ts';
+import { COMMANDS, HELP_USE_CASES, type HelpUseCase, PURPOSE } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
-import { guardRunnerLog } from './output/runner-log.ts';
-import { note } from './output/terminal.ts';
-import { watchSignals } from './output/watchdog.ts';
-import { endIfFolderIsGone, watchWorkingFolder } from './output/working-folder.ts';
+import { escapeGitHubCommandsInOutput } from './output/runner-log.ts';
+import { printToStderr } from './output/terminal.ts';
+import { installSignalWatchdog } from './output/watchdog.ts';
+import { exitIfWorkingFolderIsGone, watchWorkingFolder } from './output/working-folder.ts';
 
 /** An error may quote an argument, and so a password or the value of a header. */
-const printWithoutSecrets = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
+const printWithoutSecrets = (text: string): void =>
+  printToStderr(secretHiderForArguments(process.argv.slice(2), process.env).quoted(text));
 
-const linesOf = ([has, ...commands]: Use): readonly string[] =>
+const linesOf = ([has, ...commands]: HelpUseCase): readonly string[] =>
   commands.map((command, index) => `  ${(index === 0 ? has : '').padEnd(26)}${index === 0 ? '' : 'then '}${command}`);
 
 const HELP_WIDTH = 80;
 const DESCRIPTION = `${new Help().boxWrap(PURPOSE, HELP_WIDTH)}
 
 Which command do I run? If you have:
-${USES.flatMap(linesOf).join('\n')}
+${HELP_USE_CASES.flatMap(linesOf).join('\n')}
 For anything else, see the manual: docs/README.md in this package.`;
 
 /** The hook `preAction` sets this to the command whose action runs. */
@@ -43,7 +44,7 @@ async function program(asked: string | undefined): Promise<Command> {
     .version(VERSION)
     .addOption(new Option('--ci <name>', 'CI to annotate (or FINALITY_CI)').choices(CI_NAMES))
     .hook('preAction', (self, action) => {
-      endIfFolderIsGone();
+      exitIfWorkingFolderIsGone();
       runningCommand = action;
       const { ci } = self.opts<{ readonly ci?: string }>();
       if (ci !== undefined) process.env.FINALITY_CI = ci;
@@ -70,7 +71,7 @@ async function program(asked: string | undefined): Promise<Command> {
 }
 
 function exitCodeOf(error: unknown): number {
-  if (!(error instanceof CommanderError)) endIfFolderIsGone();
+  if (!(error instanceof CommanderError)) exitIfWorkingFolderIsGone();
   if (error instanceof InputError) {
     printWithoutSecrets(error.message);
     return error.exitCode;
@@ -78,34 +79,38 @@ function exitCodeOf(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.usage;
   /** The class is recognised by its name, since importing it would load the whole model. */
   if (error instanceof Error && error.name === 'MachineRefused') {
-    note(`the machines cannot be used: ${error.message}`);
+    printToStderr(`the machines cannot be used: ${error.message}`);
     return EXIT.badInput;
   }
   const message = error instanceof Error ? error.message : String(error);
   printWithoutSecrets(`finality failed, and it is our fault: ${message}`);
   if (process.env.FINALITY_DEBUG !== undefined && error instanceof Error) printWithoutSecrets(error.stack ?? '');
-  else note('set FINALITY_DEBUG=1 for the stack, and please report it');
+  else printToStderr('set FINALITY_DEBUG=1 for the stack, and please report it');
   return EXIT.harnessFault;
 }
 
 /** A document that the lint refuses is a result, and is reported as the options of the command ask. Any other error is thrown again. */
 async function exitCodeOfLintError(error: unknown): Promise<number> {
   if (!(error instanceof InputError && error.name === 'LintError' && runningCommand !== undefined)) throw error;
-  const { concludeLintError } = await import('./output/conclude-lint.ts');
+  const { reportLintRefusal } = await import('./output/conclude-lint.ts');
   const options = runningCommand.opts();
-  return concludeLintError(error as LintError, options, runningCommand.name() === 'promela' || options.trace !== undefined);
+  return reportLintRefusal(
+    error as LintError,
+    options,
+    runningCommand.name() === 'promela' || options.trace !== undefined,
+  );
 }
 
-guardRunnerLog();
+escapeGitHubCommandsInOutput();
 /** The library never prints. It publishes its hints to the user on this diagnostics channel. */
-NOTICES.subscribe((text) => note(String(text)));
+NOTICES.subscribe((text) => printToStderr(String(text)));
 
 /**
  * A closed pipe, as in `finality … | head`, changes no exit code. Any other failure to write the result turns a pass into an error.
  */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') return;
-  note(`the result cannot be written to standard output: ${systemReason(error)}`);
+  printToStderr(`the result cannot be written to standard output: ${fileErrorText(error)}`);
   process.once('exit', (code) => {
     process.exitCode = exitCodeAfterFailedWrite(code);
   });
@@ -116,10 +121,10 @@ process.stderr.on('error', () => {});
 /** Node.js would exit with 1 after an uncaught error, and that code means a violation. */
 process.on('uncaughtException', (error) => process.exit(exitCodeOf(error)));
 
-watchSignals();
+installSignalWatchdog();
 exemptLoopbackFromProxies();
 
-const { before, command } = commandLine(process.argv.slice(2));
+const { before, command } = splitCommandLine(process.argv.slice(2));
 /** This module writes the placeholder record, so it is loaded only for a command that gives a verdict. */
 const record = judges(command) ? await import('../runs/store/started-command.ts') : undefined;
 if (record !== undefined) watchWorkingFolder();
@@ -133,7 +138,7 @@ try {
   process.exitCode = await exitCodeOfLintError(error).catch(exitCodeOf);
 }
 if (record !== undefined) {
-  endIfFolderIsGone();
+  exitIfWorkingFolderIsGone();
   process.exitCode = record.endCommand(Number(process.exitCode ?? 0));
 }
 

@@ -13,7 +13,7 @@
 // of its views, then the fair run settles that duty again and again, by a move within the component. So
 // closure holds if every component with a view that is not closed has a duty that is owed in all of its
 // views and settled by none of its moves. The proof never counts on a step of another child.
-import { budget, type Model } from './model.ts';
+import { limitedCounter, type Model } from './model.ts';
 import { isClosed } from './monitors.ts';
 import { describeView, type Invariant, type View } from './safety.ts';
 import { type CheckedParty, duty } from './steps.ts';
@@ -45,7 +45,7 @@ function duties({ features }: Model, { shared, child }: View): string[] {
 
 /** Returns the graph of the views of required children, whose edges are the moves that are no faults. */
 function graphOf(invariant: Invariant): Vertex[] {
-  const countEdges = budget(5_000_000, 'moves without a fault');
+  const countEdges = limitedCounter(5_000_000, 'moves without a fault');
   const vertices = new Map<View, Vertex>();
   for (const view of invariant.views) {
     if (view.child.memory) vertices.set(view, { view, edges: [], predecessors: [] });

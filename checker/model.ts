@@ -10,14 +10,14 @@ import {
   type Table,
   type TableOutput,
   type TableState,
-  type Typed,
+  type TypedRecord,
 } from './tables.ts';
 
 /** The checker has no proof, for the reason in the message. */
 export class NoProof extends Error {}
 
 /** Returns a counter that gives up the proof as soon as its sum exceeds `most`. */
-export function budget(most: number, things: string): (amount: number) => void {
+export function limitedCounter(most: number, things: string): (amount: number) => void {
   let spent = 0;
   return (amount) => {
     spent += amount;
@@ -44,7 +44,7 @@ export interface Model extends ParsedTables {
   /** This maps each output `send` to the bit of its message. */
   readonly bits: ReadonlyMap<TableOutput, Messages>;
   /** For each receiver and message, these are the events as which the message may arrive. */
-  readonly arrivals: Readonly<Record<'child' | 'leg', ReadonlyMap<Messages, readonly Typed[]>>>;
+  readonly arrivals: Readonly<Record<'child' | 'leg', ReadonlyMap<Messages, readonly TypedRecord[]>>>;
 }
 
 const ALLOWED_OUTPUTS: Readonly<Record<Machine, readonly TableOutput['type'][]>> = {
@@ -62,7 +62,7 @@ export function stateOf(table: Table, index: number): TableState {
 }
 
 /** Returns the events that have the type of `pattern`, and the same value in every field that both have. */
-export function eventsLike(table: Table, pattern: Typed): Typed[] {
+export function eventsLike(table: Table, pattern: TypedRecord): TypedRecord[] {
   const fields = Object.keys(pattern);
   return table.events.filter((event) =>
     fields.every((field) => !Object.hasOwn(event, field) || isDeepStrictEqual(event[field], pattern[field])),
@@ -70,7 +70,7 @@ export function eventsLike(table: Table, pattern: Typed): Typed[] {
 }
 
 /** Says why an output has no meaning, if it has none. */
-function flawOf(tables: ParsedTables, machine: Machine, event: Typed, output: TableOutput): string | undefined {
+function flawOf(tables: ParsedTables, machine: Machine, event: TypedRecord, output: TableOutput): string | undefined {
   if (output.type === 'unknown') return `the output "${output.name}"`;
   if (!ALLOWED_OUTPUTS[machine].includes(output.type)) return `the output "${output.type}" in this machine`;
   if (event.type === 'CRASH' && ['arm', 'call'].includes(output.type)) return `"${output.type}" in a crash`;
@@ -106,10 +106,10 @@ function route(
   receiver: Table,
   firstBit: number,
   bits: Map<TableOutput, Messages>,
-): Map<Messages, Typed[]> {
-  const countMessage = budget(200, 'different messages');
+): Map<Messages, TypedRecord[]> {
+  const countMessage = limitedCounter(200, 'different messages');
   const known = new Map<string, Messages>();
-  const arrivals = new Map<Messages, Typed[]>();
+  const arrivals = new Map<Messages, TypedRecord[]>();
   for (const { where, outputs } of sender.states.flatMap((state) => [...state.on.values()])) {
     for (const output of outputs) {
       if (output.type !== 'send') continue;
@@ -146,7 +146,7 @@ export function modelOf(tables: ParsedTables): Model {
   const toChild = route(tables.machines.leg, tables.machines.child, 0, bits);
   const toLeg = route(tables.machines.child, tables.machines.leg, toChild.size, bits);
   // Only the head has enough equivalent states to repay their merging.
-  const head = minimize(tables.machines.head, budget(10_000_000, 'comparisons of transitions'));
+  const head = minimize(tables.machines.head, limitedCounter(10_000_000, 'comparisons of transitions'));
   return {
     ...tables,
     machines: { ...tables.machines, head },

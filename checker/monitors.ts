@@ -1,6 +1,6 @@
 // This file states the claims, and what must be remembered of a run to check them. `steps.ts` calls the `note…` functions during a step.
 // They change the step's memories in place, and add violated claims to `step.violated`. See "The claims" in docs/reference/tables.md.
-import type { Typed, Value } from './tables.ts';
+import type { DecisionValue, TypedRecord } from './tables.ts';
 
 export type SafetyClaim = 'T1' | 'NoSplit' | 'NO-TIMEOUT-RELEASE';
 /** `unable`: the child can never post. `lost`: it has dropped a reservation or denied its promise. `read only`: it has nothing to post. */
@@ -8,7 +8,7 @@ type Phase = 'fresh' | 'refused' | 'promised' | 'read only' | 'posted' | 'unable
 
 /** The monitors remember this of the composite. */
 export interface SharedMemory {
-  decision: Value | null;
+  decision: DecisionValue | null;
   someChildPosted: boolean;
 }
 
@@ -28,24 +28,24 @@ interface Watched {
 }
 
 /** `dropped`: a reservation has ended without a post. `tombstone`: the child has learned the decision unprepared, and will never prepare. */
-export function isAboutPhase({ type }: Typed): boolean {
+export function isAboutPhase({ type }: TypedRecord): boolean {
   const types = ['posted', 'dropped', 'cannot.post', 'prepared', 'rejected', 'tombstone', 'reserved', 'child.receipt'];
   return types.includes(type);
 }
 
 /** An observation for which this is false has no effect on any monitor. */
-export function isWatched(observation: Typed): boolean {
+export function isWatched(observation: TypedRecord): boolean {
   return isAboutPhase(observation) || ['certificate.accepted', 'log.effective'].includes(observation.type);
 }
 
 /** Whether the child acts or answers as if it had no promise, for example by reserving again. */
-function isDenial({ type, handleUsable, state }: Typed): boolean {
+function isDenial({ type, handleUsable, state }: TypedRecord): boolean {
   if (type === 'rejected') return handleUsable === false;
   if (type === 'child.receipt') return state === 'NEVER_PREPARED' || state === 'REJECTED' || state === 'RELEASED';
   return type === 'reserved' || type === 'tombstone';
 }
 
-function nextPhase(phase: Phase, observation: Typed): Phase {
+function nextPhase(phase: Phase, observation: TypedRecord): Phase {
   const { type } = observation;
   if (type === 'posted') return 'posted';
   if (phase === 'posted' || phase === 'read only') return phase;
@@ -72,13 +72,13 @@ export function isClosed({ decision }: SharedMemory, { phase }: ChildMemory): bo
   return decision === 'ABORT' && phase !== 'posted' && phase !== 'promised';
 }
 
-export function noteDecision(step: Watched, value: Value): void {
+export function noteDecision(step: Watched, value: DecisionValue): void {
   step.store.decision = value;
   step.violated.push(...violations(step.store, step.party.memory));
 }
 
 /** The party learns the decision: from the log's reply, or from a certificate, which is the log's signed answer inside a message. */
-export function noteLearning(step: Watched, value: Value): void {
+export function noteLearning(step: Watched, value: DecisionValue): void {
   const { memory } = step.party;
   if (memory && memory.promise !== 'none' && value === 'ABORT') memory.promise = 'excused';
   noteDecision(step, value);
@@ -89,7 +89,7 @@ export function noteTimeout({ party: { memory } }: Watched): void {
 }
 
 /** Notes an observation of the party whose step it is. */
-export function noteObservation(step: Watched, observation: Typed): void {
+export function noteObservation(step: Watched, observation: TypedRecord): void {
   const { type, value } = observation;
   if (type === 'certificate.accepted' && (value === 'COMMIT' || value === 'ABORT')) noteLearning(step, value);
   const { memory } = step.party;

@@ -9,9 +9,17 @@
 // child, so it covers each initial state. Now take any step from a covered state, and any child C. One of
 // the four cases in `movesFrom` leads from C's view before the step to C's view after the step. The set is
 // closed under these moves, so it covers the next state. No case depends on the number of children.
-import { budget, type Messages, type Model, stateOf } from './model.ts';
+import { limitedCounter, type Messages, type Model, stateOf } from './model.ts';
 import { type ChildMemory, type SafetyClaim, violations } from './monitors.ts';
-import { type CheckedParty, type LegStep, legSteps, obey, type PartyStep, partySteps, type Store } from './steps.ts';
+import {
+  type CheckedParty,
+  type LegStep,
+  legAfterOrders,
+  legSteps,
+  type PartyStep,
+  partySteps,
+  type Store,
+} from './steps.ts';
 import type { Fold } from './tables.ts';
 
 interface Shared {
@@ -93,9 +101,9 @@ export class Invariant {
   private readonly sharedParts = new Map<CheckedParty, Map<CheckedParty, Map<Store, Shared>>>();
   private readonly knownSteps = new Map<CheckedParty, Map<Store, PartyStep[]>>();
   private readonly knownLegSteps = new Map<number, LegStep[]>();
-  private readonly countViews = budget(500_000, 'views');
-  private readonly countSteps = budget(1_000_000, 'steps');
-  private readonly countMoves = budget(100_000_000, 'moves');
+  private readonly countViews = limitedCounter(500_000, 'views');
+  private readonly countSteps = limitedCounter(1_000_000, 'steps');
+  private readonly countMoves = limitedCounter(100_000_000, 'moves');
 
   constructor(model: Model) {
     this.model = model;
@@ -134,7 +142,7 @@ export class Invariant {
     // 3. The head or the operator takes a step, or a late write arrives. Each leg obeys the orders by itself.
     for (const step of this.stepsOf(head, store)) {
       if (step.fold && !mayHold(this.model, step.fold, view)) continue;
-      const reaction = obey(this.model, leg, child.memory !== null, step.orders);
+      const reaction = legAfterOrders(this.model, leg, child.memory !== null, step.orders);
       const to = this.view(this.shared(step.party, operator, step.store), child, reaction.leg);
       moves.push({ to, sends: reaction.sends, isFault: step.isFault, step });
     }

@@ -7,10 +7,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { eventsLike, type Messages, type Model, NoProof, stateOf } from './model.ts';
 import type { ChildMemory, SafetyClaim, SharedMemory } from './monitors.ts';
 import { noteDecision, noteLearning, noteObservation, noteTimeout } from './monitors.ts';
-import type { Fold, TableOutput, Typed, Value } from './tables.ts';
+import type { DecisionValue, Fold, TableOutput, TypedRecord } from './tables.ts';
 
 interface Access {
-  readonly request: 'read' | Value;
+  readonly request: 'read' | DecisionValue;
   /** There is no reply before the first step of the access. */
   readonly reply: string | null;
   /** The head has opened the access in its reaction to a `ROGUE.` event. */
@@ -74,15 +74,15 @@ function logEvents(caller: CheckedParty, request: Access['request']): string[] {
   return caller.machine === 'child' ? ['CAS.COMMIT.participant'] : ['CAS.COMMIT', 'CAS.COMMIT.unproven'];
 }
 
-function learnedValue({ request, reply }: Pick<Access, 'request' | 'reply'>): Value | null {
+function learnedValue({ request, reply }: Pick<Access, 'request' | 'reply'>): DecisionValue | null {
   if (reply === 'READ.COMMIT' || reply === 'CAS.refused.COMMIT') return 'COMMIT';
   if (reply === 'READ.ABORT' || reply === 'CAS.refused.ABORT') return 'ABORT';
   return reply === 'CAS.won' && request !== 'read' ? request : null;
 }
 
-const isRogue = ({ type }: Typed): boolean => type.startsWith('ROGUE.');
+const isRogue = ({ type }: TypedRecord): boolean => type.startsWith('ROGUE.');
 
-function rogueEvents(model: Model, machine: 'head' | 'leg'): Typed[] {
+function rogueEvents(model: Model, machine: 'head' | 'leg'): TypedRecord[] {
   if (!model.features.includes('dishonest coordinator')) return [];
   return model.machines[machine].events.filter(isRogue);
 }
@@ -124,7 +124,7 @@ function perform(model: Model, step: PartyStep, output: TableOutput, isLie = fal
 }
 
 /** Returns the ways to finish a step with the party's reaction to one of the events. Without any event, nothing reacts. */
-function react(model: Model, begun: PartyStep, events: readonly Typed[]): PartyStep[] {
+function react(model: Model, begun: PartyStep, events: readonly TypedRecord[]): PartyStep[] {
   if (events.length === 0) return [copy(begun)];
   const state = stateOf(model.machines[begun.party.machine], begun.party.state);
   return events.map((event) => {
@@ -192,7 +192,7 @@ function stepsWhileUp(model: Model, idle: PartyStep): PartyStep[] {
   const fault = { ...idle, isFault: true };
   const choices: PartyStep[][] = [];
   // If no duty depends on an event and the party ignores it, then nothing changes, and the step is left out.
-  const offer = (begun: PartyStep, events: readonly Typed[]): void => {
+  const offer = (begun: PartyStep, events: readonly TypedRecord[]): void => {
     const heeded = events.filter((event) => stateOf(table, party.state).on.has(event));
     if (heeded.length > 0) choices.push(react(model, begun, heeded));
   };
@@ -242,7 +242,7 @@ interface LegReaction {
 
 export type LegStep = LegReaction & Pick<PartyStep, 'receives' | 'isFault'>;
 
-function legReacts(model: Model, before: LegReaction, event: Typed): LegReaction {
+function legReacts(model: Model, before: LegReaction, event: TypedRecord): LegReaction {
   const transition = stateOf(model.machines.leg, before.leg).on.get(event);
   if (!transition) return before;
   const sends = transition.outputs.reduce((sent, output) => sent | (model.bits.get(output) ?? 0n), before.sends);
@@ -251,7 +251,7 @@ function legReacts(model: Model, before: LegReaction, event: Typed): LegReaction
 
 /** Returns the steps that a leg can take while the head is up. Events that the leg ignores are left out. */
 export function legSteps(model: Model, leg: number): LegStep[] {
-  const offer = (events: readonly Typed[], receives: Messages, isFault: boolean): LegStep[] =>
+  const offer = (events: readonly TypedRecord[], receives: Messages, isFault: boolean): LegStep[] =>
     events
       .filter((event) => stateOf(model.machines.leg, leg).on.has(event))
       .map((event) => ({ ...legReacts(model, { leg, sends: 0n }, event), receives, isFault }));
@@ -267,7 +267,7 @@ function reachesLeg(order: string, isRequired: boolean): boolean {
 }
 
 /** Returns the leg's state and messages after it has carried out the orders of one step of the head. */
-export function obey(model: Model, leg: number, isRequired: boolean, orders: readonly string[]): LegReaction {
+export function legAfterOrders(model: Model, leg: number, isRequired: boolean, orders: readonly string[]): LegReaction {
   let reaction: LegReaction = { leg, sends: 0n };
   for (const order of orders) {
     if (!reachesLeg(order, isRequired)) continue;

@@ -13,18 +13,18 @@ export class DamagedFile extends Error {
 type Fields = Readonly<Record<string, unknown>>;
 
 /** This is an event, a message or an observation. */
-export type Typed = Fields & { readonly type: string };
-export type Value = 'COMMIT' | 'ABORT';
+export type TypedRecord = Fields & { readonly type: string };
+export type DecisionValue = 'COMMIT' | 'ABORT';
 
 /** A transition may `send` a message, `call` the log, `arm` a timer, `tell` the legs, `answer` as the log, or `observe` for the monitors. */
 export type TableOutput =
-  | { readonly type: 'send'; readonly message: Typed }
-  | { readonly type: 'call'; readonly request: 'read' | Value }
+  | { readonly type: 'send'; readonly message: TypedRecord }
+  | { readonly type: 'call'; readonly request: 'read' | DecisionValue }
   | { readonly type: 'arm'; readonly timer: string; readonly mode: 'start' | 'resume' }
   | { readonly type: 'disarm'; readonly timer: string }
   | { readonly type: 'tell'; readonly order: string }
   | { readonly type: 'answer'; readonly reply: string }
-  | { readonly type: 'observe'; readonly observation: Typed }
+  | { readonly type: 'observe'; readonly observation: TypedRecord }
   | { readonly type: 'unknown'; readonly name: string };
 
 interface Transition {
@@ -39,11 +39,11 @@ export interface TableState {
   readonly name: string;
   readonly tags: readonly string[];
   /** The keys are the objects in the `events` of the table. */
-  readonly on: Map<Typed, Transition>;
+  readonly on: Map<TypedRecord, Transition>;
 }
 
 export interface Table {
-  readonly events: readonly Typed[];
+  readonly events: readonly TypedRecord[];
   readonly states: readonly TableState[];
 }
 
@@ -52,7 +52,7 @@ export interface Table {
  * required child has each tag of `needs`, enough of them have a tag of `least`, and each optional child has one of `optionalTags`.
  */
 export interface Fold {
-  readonly event: Typed;
+  readonly event: TypedRecord;
   readonly tags: readonly string[];
   readonly quantifier:
     | { readonly kind: 'all'; readonly except: number }
@@ -83,7 +83,7 @@ function expected(what: string, value: unknown, where: string): never {
 
 const text: Reader<string> = (value, where) => (typeof value === 'string' ? value : expected('a string', value, where));
 const texts: Reader<string[]> = (value, where) => list(value, where, text);
-const typed: Reader<Typed> = (value, where) => {
+const typed: Reader<TypedRecord> = (value, where) => {
   const fields = object(value, where);
   // The checker compares these objects both as JSON text and as values, which differ for -0 and for 1e999.
   if (!isDeepStrictEqual(JSON.parse(JSON.stringify(fields)), fields))

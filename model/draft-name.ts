@@ -6,7 +6,7 @@
  */
 
 import { type Parsed, parsed, refused } from './input.ts';
-import { type LeftOut, OMIT } from './machine/omissions.ts';
+import { OMIT_PREFIX, type OmissionInChart } from './machine/omissions.ts';
 import { idOfAlias } from './mutation-aliases.ts';
 
 export interface NameParts<Mutation> {
@@ -24,14 +24,14 @@ interface NameLookups<Mutation> {
 }
 
 /** Reads the `parts` of a name that follow its base. */
-export function readParts<Mutation>(
+export function parseDraftNameParts<Mutation>(
   parts: readonly string[],
   { valuesOf, mutationOf }: NameLookups<Mutation>,
 ): Parsed<NameParts<Mutation>> {
   let read: NameParts<Mutation> = { switches: {} };
   let mutationPart: string | undefined;
   for (const part of parts) {
-    const equals = part.startsWith(OMIT) ? -1 : part.indexOf('=');
+    const equals = part.startsWith(OMIT_PREFIX) ? -1 : part.indexOf('=');
     if (equals >= 0) {
       const [name, value] = [part.slice(0, equals), part.slice(equals + 1)];
       const values = valuesOf(name, value);
@@ -44,10 +44,12 @@ export function readParts<Mutation>(
     if (mutationPart !== undefined)
       return refused(part, 'a draft has at most one mutation', `drop ${mutationPart} or ${part}`);
     mutationPart = part;
-    const mutation = part.startsWith(OMIT) ? undefined : mutationOf(idOfAlias(part));
+    const mutation = part.startsWith(OMIT_PREFIX) ? undefined : mutationOf(idOfAlias(part));
     if (mutation?.ok === false) return mutation;
     read =
-      mutation === undefined ? { ...read, omitted: part.slice(OMIT.length) } : { ...read, mutation: mutation.value };
+      mutation === undefined
+        ? { ...read, omitted: part.slice(OMIT_PREFIX.length) }
+        : { ...read, mutation: mutation.value };
   }
   return parsed(read);
 }
@@ -55,8 +57,8 @@ export function readParts<Mutation>(
 /** Records in the draft, and in its name, which handler, branch or output is left out. */
 export function withOmission<Draft extends { readonly name: string }, Chart extends string>(
   draft: Draft,
-  omission: Parsed<LeftOut<Chart>>,
-): Parsed<Draft & { readonly omission: LeftOut<Chart> }> {
+  omission: Parsed<OmissionInChart<Chart>>,
+): Parsed<Draft & { readonly omission: OmissionInChart<Chart> }> {
   if (!omission.ok) return omission;
-  return parsed({ ...draft, name: `${draft.name}+${OMIT}${omission.value.name}`, omission: omission.value });
+  return parsed({ ...draft, name: `${draft.name}+${OMIT_PREFIX}${omission.value.name}`, omission: omission.value });
 }

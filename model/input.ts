@@ -78,7 +78,7 @@ export type Complaint = Omit<InputProblem, 'pointer'> | undefined;
  * Calls `complaintOf` for each field of the object `part`, and returns the complaints with their pointers. `path` leads
  * to `part`, which may be absent. `remedy` is the advice if `part` is no object.
  */
-export function problemsIn(
+export function problemsOfEachField(
   part: unknown,
   path: readonly string[],
   complaintOf: (name: string, value: unknown, index: number) => Complaint,
@@ -93,11 +93,11 @@ export function problemsIn(
 }
 
 /** Unwraps the result of reading input that this package has made itself. A problem is then our bug, and throws. */
-export function trusted<T>(read: Parsed<T>): T {
+export function parsedValueOrThrow<T>(read: Parsed<T>): T {
   if (read.ok) return read.value;
   throw new RangeError(read.problems.map(({ pointer, reason }) => `${pointer}: ${reason}`).join('; '));
 }
 
 /** Applies `make` to the value of a successful result. */
-export const mapped = <T, Made>(read: Parsed<T>, make: (value: T) => Made): Parsed<Made> =>
+export const mapParsed = <T, Made>(read: Parsed<T>, make: (value: T) => Made): Parsed<Made> =>
   read.ok ? parsed(make(read.value)) : read;

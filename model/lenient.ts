@@ -4,7 +4,7 @@
  */
 
 /** Parses JSON, and returns undefined if the text is no JSON. */
-export function jsonIn(text: string): unknown {
+export function parseJsonOrUndefined(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -13,7 +13,7 @@ export function jsonIn(text: string): unknown {
 }
 
 /** Decodes the `%` escapes in a part of a URL. A text with an invalid escape is returned as it is. */
-export function decoded(text = ''): string {
+export function decodeUrlPart(text = ''): string {
   try {
     return decodeURIComponent(text);
   } catch {

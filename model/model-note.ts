@@ -35,14 +35,14 @@ export interface ModelNote {
 }
 
 /** Makes one note of this name for each text. */
-export const notesNamed = (name: ModelNoteName, texts: Iterable<string>, subject?: string): readonly ModelNote[] =>
+export const notesOfKind = (name: ModelNoteName, texts: Iterable<string>, subject?: string): readonly ModelNote[] =>
   [...texts].map((text) => ({ name, text, ...(subject !== undefined && { subject }) }));
 
 /** Says in each note which machine of a draft file it concerns. */
-export const aboutMachine = (machine: string, notes: readonly ModelNote[]): readonly ModelNote[] =>
+export const notesAboutMachine = (machine: string, notes: readonly ModelNote[]): readonly ModelNote[] =>
   notes.map(({ name, text }) => ({ name, text: `machine "${machine}": ${text}`, subject: machine }));
 
 /** Keeps one note for each text. */
-export const withoutRepeats = (notes: readonly ModelNote[]): readonly ModelNote[] => [
+export const withoutDuplicateNotes = (notes: readonly ModelNote[]): readonly ModelNote[] => [
   ...new Map(notes.map((each) => [each.text, each])).values(),
 ];

@@ -55,7 +55,7 @@ export const REJECTION_CODES = [
 export type RejectionCode = (typeof REJECTION_CODES)[number];
 
 /** What a prepare may present to a sink, each with the result that a correct verification gives. */
-export const PRESENTATIONS = {
+export const VERIFICATION_BY_PRESENTED_HANDLE = {
   /** The right handle for the right act. All others are attacks or accidents. */
   bound: 'ok',
   /** The coordinator describes the handle's act, but the sink is about to carry out another one (CEF-PRE-01). */
@@ -67,17 +67,17 @@ export const PRESENTATIONS = {
   /** The handle was valid when it was issued, and has been revoked since (CEF-PRE-11). */
   'revoked handle': 'EF-041',
 } as const satisfies Readonly<Record<string, Verification>>;
-export type Presentation = keyof typeof PRESENTATIONS;
+export type PresentedHandleKind = keyof typeof VERIFICATION_BY_PRESENTED_HANDLE;
 
 /** What an attacker presents. A revoked handle is missing here, because revocation is a fault of its own. */
-export const WRONG_PRESENTATIONS = [
+export const WRONG_PRESENTED_HANDLES = [
   'other effect',
   'other list',
   'composite handle',
-] as const satisfies readonly Presentation[];
+] as const satisfies readonly PresentedHandleKind[];
 
 /** The deadlines that a simulated run checks (CEF-BND-01..04). Each is the longest time that something may take. */
-export const BOUNDS = [
+export const TIME_BOUND_NAMES = [
   /** A child answers a prepare. */
   'T_prepare',
   /** After a child has voted yes, the log holds a decision. */

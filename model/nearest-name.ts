@@ -23,14 +23,14 @@ export function nearestName(name: string, known: Iterable<string>): string | und
 /**
  * Returns the known name of which this one is a typo, if any: one edit away, or two for a name of 8 letters or more.
  */
-export function misspeltName(name: string, known: Iterable<string>): string | undefined {
+export function intendedNameIfTypo(name: string, known: Iterable<string>): string | undefined {
   const nearest = nearestName(name, known);
   if (nearest === undefined || nearest === name) return undefined;
   return distance(name, nearest) <= (name.length < 8 ? 1 : 2) ? nearest : undefined;
 }
 
 /** Returns the advice for the end of a message, such as `the nearest known name is "retry"`. */
-export function nearestText(name: string, known: Iterable<string>): string {
+export function nearestNameAdvice(name: string, known: Iterable<string>): string {
   const nearest = nearestName(name, known);
   return nearest === undefined ? 'no name is known here' : `the nearest known name is "${nearest}"`;
 }

@@ -4,7 +4,7 @@ import { ROLES } from './names.ts';
 
 export const id = z.string().min(1).max(128);
 
-export const envelope = {
+export const commonLineFields = {
   /** The number of the line, counted from 0 without gaps. */
   seq: z.int().min(0),
   /** The time in ms, on the simulated clock. */
@@ -27,5 +27,5 @@ export const envelope = {
  * The schema of the lines of one `type`: the common fields, and those of `shape`. The description `about` is published
  * in the JSON Schema of traces and in `docs/generated/trace-lines.md`.
  */
-export const kind = <T extends string, S extends z.ZodRawShape>(type: T, about: string, shape: S) =>
-  z.looseObject({ type: z.literal(type), ...envelope, ...shape }).describe(about);
+export const traceLineSchema = <T extends string, S extends z.ZodRawShape>(type: T, about: string, shape: S) =>
+  z.looseObject({ type: z.literal(type), ...commonLineFields, ...shape }).describe(about);

@@ -13,15 +13,15 @@
  */
 import * as z from 'zod';
 import { joinRuleSchema } from './composite/join-rule.ts';
-import { APPROVAL_FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/vocabulary.ts';
+import { APPROVAL_FLAWS, OBLIGATION_STATES, STATED_OUTCOMES, TERMINAL_STATUSES } from './delegation/vocabulary.ts';
 import {
   STATEMENT_FLAWS,
   statedEffectsSchema,
   TESTED_SIDES,
   WIRE_OBSERVATIONS,
 } from './delegation/wire-observations.ts';
-import { BOUNDS, CHILD_STATES, COMPOSITE_STATES, REJECTION_CODES, TIMERS, VERIFICATIONS } from './names.ts';
-import { type envelope, id, kind } from './observation-envelope.ts';
+import { CHILD_STATES, COMPOSITE_STATES, REJECTION_CODES, TIME_BOUND_NAMES, TIMERS, VERIFICATIONS } from './names.ts';
+import { type commonLineFields, id, traceLineSchema } from './observation-envelope.ts';
 import { SAGA_OBSERVATIONS } from './saga/observations.ts';
 
 export const TRACE_FORMAT = 'composite-finality/trace';
@@ -52,55 +52,63 @@ const percent = z.int().min(1).max(100).optional();
 const operation = z.enum(['read', 'cas']);
 
 export const observationSchema = z.discriminatedUnion('type', [
-  kind('composite.issued', 'The composite and its listed children; the first line about a composite (CEF-DIG-04).', {
-    children: z
-      .array(
-        z.looseObject({
-          child: id,
-          required: z.boolean(),
-          /** The child cannot reserve without posting (CEF-PRE-12): it gives no promise, and is attempted last. */
-          unprepared: z.boolean().optional(),
-        }),
-      )
-      .max(256),
-    joinRule: joinRuleSchema.describe('`ALL_REQUIRED`, `ALL_THEN_OPTIONAL`, `BEST_EFFORT` or `QUORUM(2)`'),
-  }),
-  kind('prepare.sent', 'The coordinator asks a child to prepare.', {}),
-  kind(
+  traceLineSchema(
+    'composite.issued',
+    'The composite and its listed children; the first line about a composite (CEF-DIG-04).',
+    {
+      children: z
+        .array(
+          z.looseObject({
+            child: id,
+            required: z.boolean(),
+            /** The child cannot reserve without posting (CEF-PRE-12): it gives no promise, and is attempted last. */
+            unprepared: z.boolean().optional(),
+          }),
+        )
+        .max(256),
+      joinRule: joinRuleSchema.describe('`ALL_REQUIRED`, `ALL_THEN_OPTIONAL`, `BEST_EFFORT` or `QUORUM(2)`'),
+    },
+  ),
+  traceLineSchema('prepare.sent', 'The coordinator asks a child to prepare.', {}),
+  traceLineSchema(
     'prepare.received',
     'Oracle: a prepare reached the sink. `truth` is the verdict of the real verification on what was presented, compared with the effect that is really pending; `presented` names what was presented if it differs from the documents.',
     { truth: z.enum(VERIFICATIONS), presented: z.string().max(64).optional() },
   ),
-  kind('prepare.failed', 'A prepare ended without a verdict: nothing was reserved and a repeat is a first prepare.', {
-    reason: z.string().max(64),
-  }),
-  kind('reserved', 'Oracle: a reservation exists, perhaps only provisionally (CEF-PRE-07).', {}),
-  kind(
+  traceLineSchema(
+    'prepare.failed',
+    'A prepare ended without a verdict: nothing was reserved and a repeat is a first prepare.',
+    {
+      reason: z.string().max(64),
+    },
+  ),
+  traceLineSchema('reserved', 'Oracle: a reservation exists, perhaps only provisionally (CEF-PRE-07).', {}),
+  traceLineSchema(
     'prepared',
     'PREPARED was answered. `repeat`: the same promise was answered again; without it a second line is a second promise. `readOnly`: the child has nothing to post and takes no further part (the read-only vote of XA).',
     { repeat: z.boolean().optional(), readOnly: z.boolean().optional() },
   ),
-  kind('rejected', 'REJECTED was answered; a usable handle may still be prepared later.', {
+  traceLineSchema('rejected', 'REJECTED was answered; a usable handle may still be prepared later.', {
     code: z.enum(REJECTION_CODES).or(z.string().max(64)),
     handleUsable: z.boolean(),
   }),
-  kind('tombstone', 'A decision was read for a handle that was never prepared; it never will be (AMB-06).', {
+  traceLineSchema('tombstone', 'A decision was read for a handle that was never prepared; it never will be (AMB-06).', {
     value: decision,
   }),
-  kind('vote.received', 'The answer to a prepare reached the coordinator.', {
+  traceLineSchema('vote.received', 'The answer to a prepare reached the coordinator.', {
     vote: z.enum(['PREPARED', 'REJECTED']),
     code: z.string().max(64).optional(),
   }),
-  kind('log.invoked', 'A party starts one access to the log; `value` is what a CAS would write.', {
+  traceLineSchema('log.invoked', 'A party starts one access to the log; `value` is what a CAS would write.', {
     operation,
     value: decision.optional(),
   }),
-  kind(
+  traceLineSchema(
     'log.effective',
     "Oracle, only if the engine runs the log: the register's value changed to `value` at this moment. `foreign`: the write was made for another list of children under the same id (CEF-LOG-01, AMB-22); `register` names the register if a wrong log has several (M-41).",
     { value: logValue, foreign, register: z.string().max(64).optional() },
   ),
-  kind(
+  traceLineSchema(
     'log.answered',
     'What the party learned. `value` accompanies the outcomes `value` (of a read), `won` and `refused` (of a CAS). `foreign`: it is the answer for another composite.',
     {
@@ -122,81 +130,104 @@ export const observationSchema = z.discriminatedUnion('type', [
       message: 'value, won and refused come with a value; unknown, refused_no_value and refused_handle come without',
     },
   ),
-  kind('certificate.accepted', 'A child verified log evidence carried by a message; it counts as a read (AMB-01).', {
-    value: decision,
-    foreign,
-  }),
-  kind('decision.sent', 'The coordinator tells a child the decision.', { value: decision }),
-  kind(
+  traceLineSchema(
+    'certificate.accepted',
+    'A child verified log evidence carried by a message; it counts as a read (AMB-01).',
+    {
+      value: decision,
+      foreign,
+    },
+  ),
+  traceLineSchema('decision.sent', 'The coordinator tells a child the decision.', { value: decision }),
+  traceLineSchema(
     'decision.received',
     'A child was told a decision; this does not count as a read of the log. `foreign`: the decision is about another handle, child or composite.',
     { value: decision, foreign },
   ),
-  kind('message.sent', 'A party sends a message that a draft file has added.', { message: z.string().max(256) }),
-  kind('message.received', 'A party reacts to a message that a draft file has added.', {
+  traceLineSchema('message.sent', 'A party sends a message that a draft file has added.', {
     message: z.string().max(256),
   }),
-  kind('timer.armed', 'A timer was set.', { timer: z.enum(TIMERS).or(z.string().max(64)) }),
-  kind('timer.fired', 'A timer went off. `reservation` is the timer of a promise, at the child or at another party.', {
-    timer: z.enum(TIMERS).or(z.string().max(64)),
+  traceLineSchema('message.received', 'A party reacts to a message that a draft file has added.', {
+    message: z.string().max(256),
   }),
-  kind('held', 'A child entered HOLD: it could not reach the log.', {}),
-  kind('hold.left', 'A child says that it has left HOLD.', {}),
-  kind(
+  traceLineSchema('timer.armed', 'A timer was set.', { timer: z.enum(TIMERS).or(z.string().max(64)) }),
+  traceLineSchema(
+    'timer.fired',
+    'A timer went off. `reservation` is the timer of a promise, at the child or at another party.',
+    {
+      timer: z.enum(TIMERS).or(z.string().max(64)),
+    },
+  ),
+  traceLineSchema('held', 'A child entered HOLD: it could not reach the log.', {}),
+  traceLineSchema('hold.left', 'A child says that it has left HOLD.', {}),
+  traceLineSchema(
     'posted',
     "Oracle: the external effect happened. Never taken from the party's own receipt. `changed`: what took effect is not the act that was prepared (AMB-24).",
     { effect: id.optional(), changed: z.boolean().optional() },
   ),
-  kind('posting', 'A post in two steps has begun: the intent is recorded, the effect still to come (AMB-35).', {}),
-  kind('released', 'The party claims that it has released its reservation.', {}),
-  kind(
+  traceLineSchema(
+    'posting',
+    'A post in two steps has begun: the intent is recorded, the effect still to come (AMB-35).',
+    {},
+  ),
+  traceLineSchema('released', 'The party claims that it has released its reservation.', {}),
+  traceLineSchema(
     'dropped',
     'Oracle: a reservation promised by a PREPARED answer ended without a post, whatever the party calls it.',
     {},
   ),
-  kind('cannot.post', 'Evidence that the child can never post (AMB-17).', {}),
-  kind('stopped', 'Oracle: a child was stopped by force (a legal stop), so that A4 does not hold from here on.', {}),
-  kind('declared', 'The coordinator declares a state to itself without asking the log.', {
+  traceLineSchema('cannot.post', 'Evidence that the child can never post (AMB-17).', {}),
+  traceLineSchema(
+    'stopped',
+    'Oracle: a child was stopped by force (a legal stop), so that A4 does not hold from here on.',
+    {},
+  ),
+  traceLineSchema('declared', 'The coordinator declares a state to itself without asking the log.', {
     state: z.enum(COMPOSITE_STATES),
   }),
-  kind('receipt', 'A composite receipt.', { state: z.enum(COMPOSITE_STATES), code: z.string().max(64).optional() }),
-  kind('child.receipt', "A child's receipt or status answer: the state that it reports.", {
+  traceLineSchema('receipt', 'A composite receipt.', {
+    state: z.enum(COMPOSITE_STATES),
+    code: z.string().max(64).optional(),
+  }),
+  traceLineSchema('child.receipt', "A child's receipt or status answer: the state that it reports.", {
     state: z.enum(CHILD_STATES).or(z.string().max(64)),
     code: z.string().max(64).optional(),
   }),
-  kind('alert', 'An operator is called.', { code: z.string().max(64) }),
-  kind('crashed', 'The party has crashed and has lost everything volatile.', {}),
-  kind('restarted', 'The party is running again.', {}),
-  kind('log.down', 'The log stops answering this party.', {}),
-  kind('log.up', 'The log answers this party again.', {}),
-  kind('fault', 'The name of a fault that the engine injected at this point.', { fault: z.string().max(64) }),
-  kind(
+  traceLineSchema('alert', 'An operator is called.', { code: z.string().max(64) }),
+  traceLineSchema('crashed', 'The party has crashed and has lost everything volatile.', {}),
+  traceLineSchema('restarted', 'The party is running again.', {}),
+  traceLineSchema('log.down', 'The log stops answering this party.', {}),
+  traceLineSchema('log.up', 'The log answers this party again.', {}),
+  traceLineSchema('fault', 'The name of a fault that the engine injected at this point.', {
+    fault: z.string().max(64),
+  }),
+  traceLineSchema(
     'operator.act',
     '`CAS ABORT` and `CAS COMMIT` go through the log; `post` and `release` act on the sink directly (CEF-OPS-01).',
     { value: z.enum(OPERATOR_ACTS).or(z.string().max(64)) },
   ),
-  kind('revoked', 'A handle was revoked: the handle of `child`, or EH_C if no child is named.', {}),
-  kind('handle.checked', 'EH_C was checked separately from the CAS (CEF-COO-06).', { current: z.boolean() }),
-  kind('effect.changed', 'The pending effect was altered after it was prepared (AMB-24).', {}),
-  kind(
+  traceLineSchema('revoked', 'A handle was revoked: the handle of `child`, or EH_C if no child is named.', {}),
+  traceLineSchema('handle.checked', 'EH_C was checked separately from the CAS (CEF-COO-06).', { current: z.boolean() }),
+  traceLineSchema('effect.changed', 'The pending effect was altered after it was prepared (AMB-24).', {}),
+  traceLineSchema(
     'compensation.issued',
     "C' was issued for one posted child; `through` says whether its handle is fresh (CEF-CMP-02).",
     { attempt: z.int().min(1), through: z.enum(['fresh', 'consumed']) },
   ),
-  kind(
+  traceLineSchema(
     'compensation.posted',
     "Oracle: C' took effect in the world. `percent`: how much of the child's effect it reverses; if absent, all of it. `unverified`: its handle would have failed verification (CEF-CMP-04).",
     { attempt: z.int().min(1), through: z.enum(['fresh', 'consumed', 'unverified']), percent },
   ),
-  kind('compensation.answered', "The sink's receipt for C'.", {
+  traceLineSchema('compensation.answered', "The sink's receipt for C'.", {
     attempt: z.int().min(1),
     outcome: z.enum(['EFFECTUATED', 'REJECTED']),
   }),
-  kind('undo.refused', 'The sink refuses an undo through a consumed handle (CEF-CMP-03).', {}),
-  kind('bound.passed', 'The clock: a party has missed a time bound, and nothing excuses the delay.', {
-    bound: z.enum(BOUNDS),
+  traceLineSchema('undo.refused', 'The sink refuses an undo through a consumed handle (CEF-CMP-03).', {}),
+  traceLineSchema('bound.passed', 'The clock: a party has missed a time bound, and nothing excuses the delay.', {
+    bound: z.enum(TIME_BOUND_NAMES),
   }),
-  kind(
+  traceLineSchema(
     'run.ended',
     'The end of the trace. `quiet`: for twice the largest TTL plus retry period there was no fault, nothing under way but retries, every party was up and the log reachable. `assumptions`: which assumptions of Theorem 2 held in this run.',
     {
@@ -215,7 +246,7 @@ export const observationSchema = z.discriminatedUnion('type', [
   // a budget for it. After a cancel, the delegation gate keeps that budget held until the organization sends evidence:
   // an acknowledgement that it has reversed its effects, or a declaration that there were none. "The card" is the
   // organization's A2A agent card, which lists the extensions that it supports.
-  kind(
+  traceLineSchema(
     'task.delegated',
     'A task is delegated to another organization. In this and the following observations of the delegation gate, `composite` names the task. `tested`: the trace shows this side as the other one sees it over A2A.',
     {
@@ -231,20 +262,26 @@ export const observationSchema = z.discriminatedUnion('type', [
       tested: z.enum(TESTED_SIDES).optional(),
     },
   ),
-  kind(
+  traceLineSchema(
     'task.created',
     'Oracle: the organization has created a task. A second one for the same delegation is tracked by neither side (AG-03). `unlisted`: the delegator cannot find it with ListTasks.',
     { unlisted: z.literal(true).optional() },
   ),
-  kind(
+  traceLineSchema(
     'task.forgotten',
     'The organization has lost its record of the task; the effects of the task remain (AG-20).',
     {},
   ),
-  kind('cancel.sent', 'The delegator revokes the task.', {}),
-  kind('cancel.refused', 'The organization answers a cancel of a task that has ended with an error (GATE-07).', {}),
-  kind('task.status', "The organization's own record of the task has ended.", { status: z.enum(TERMINAL_STATUSES) }),
-  kind(
+  traceLineSchema('cancel.sent', 'The delegator revokes the task.', {}),
+  traceLineSchema(
+    'cancel.refused',
+    'The organization answers a cancel of a task that has ended with an error (GATE-07).',
+    {},
+  ),
+  traceLineSchema('task.status', "The organization's own record of the task has ended.", {
+    status: z.enum(TERMINAL_STATUSES),
+  }),
+  traceLineSchema(
     'status.received',
     'The delegator learns the status of the task; `recorded`: its own record now has this status.',
     {
@@ -252,36 +289,36 @@ export const observationSchema = z.discriminatedUnion('type', [
       recorded: z.boolean(),
     },
   ),
-  kind(
+  traceLineSchema(
     'late.success',
     'A success after another end means that there was an effect (AG-05); `owed`: an obligation covers it.',
     { owed: z.boolean() },
   ),
   // In the next two kinds, `by` is set if the effect is that of the delegates, and not of the organization itself.
-  kind('effect.committed', 'Oracle: a call that was made for the task has taken effect in the world.', {
+  traceLineSchema('effect.committed', 'Oracle: a call that was made for the task has taken effect in the world.', {
     by: z.literal('delegates').optional(),
   }),
-  kind(
+  traceLineSchema(
     'effect.reversed',
     'Oracle: the number of reversals that were carried out, even if nothing was left to reverse.',
     { count: z.int().min(1), by: z.literal('delegates').optional() },
   ),
-  kind(
+  traceLineSchema(
     'delegates.answered',
     'The organizations to which the remote one has delegated a part of the task answer its request to compensate.',
-    { says: z.enum(TESTIMONIES) },
+    { says: z.enum(STATED_OUTCOMES) },
   ),
-  kind(
+  traceLineSchema(
     'run.repeated',
     'The organization repeats its run: from a checkpoint, or because the answer to a call is missing. `calls`: whether it makes calls again that have already taken effect.',
     { calls: z.enum(['recorded', 'made again']) },
   ),
-  kind(
+  traceLineSchema(
     'approval.received',
     'A human answers a request for approval. `flaw`: why the answer does not approve this call; `accepted`: whether the organization takes it as an approval.',
     { flaw: z.enum([...APPROVAL_FLAWS, 'expired']).optional(), accepted: z.boolean() },
   ),
-  kind(
+  traceLineSchema(
     'compensation.requested',
     'The delegator asks for compensation, under an idempotency key. `sharedKey`: another task has that key; `undeclared`: it has not seen the extension in the card since its last question, and the card lacks it.',
     {
@@ -290,42 +327,46 @@ export const observationSchema = z.discriminatedUnion('type', [
       undeclared: z.literal(true).optional(),
     },
   ),
-  kind(
+  traceLineSchema(
     'evidence.sent',
     'The organization answers under a key; `repeat`: it has answered under this key before. `payload`: a digest of the statement without its key; `effects`: those that it lists.',
     {
       evidence: z.enum(['acknowledgement', 'declaration']),
-      says: z.enum(TESTIMONIES),
+      says: z.enum(STATED_OUTCOMES),
       key: z.int().min(1),
       repeat: z.boolean().optional(),
       payload: id.optional(),
       effects: statedEffectsSchema.optional(),
     },
   ),
-  kind(
+  traceLineSchema(
     'evidence.received',
     'Evidence reaches the delegator. `flaw`: why it is no evidence for this delegation; `accepted`: whether the delegator accepts it.',
     {
       evidence: z.enum(['acknowledgement', 'declaration']),
-      says: z.enum(TESTIMONIES),
+      says: z.enum(STATED_OUTCOMES),
       flaw: z.enum(STATEMENT_FLAWS).optional(),
       accepted: z.boolean(),
     },
   ),
-  kind('obligation', 'The obligation, the second lifecycle of the delegation record, enters a new state (GATE-24).', {
-    state: z.enum(OBLIGATION_STATES),
-  }),
-  kind('writeoff.decided', 'A human or an oversight authority writes the compensation off (GATE-21).', {}),
-  kind('budget.released', 'The budget hold ends.', {}),
-  kind('release.refused', 'A request to free the budget was refused.', {}),
-  kind('identity.revoked', 'The agent identity of the organization is revoked.', {}),
-  kind(
+  traceLineSchema(
+    'obligation',
+    'The obligation, the second lifecycle of the delegation record, enters a new state (GATE-24).',
+    {
+      state: z.enum(OBLIGATION_STATES),
+    },
+  ),
+  traceLineSchema('writeoff.decided', 'A human or an oversight authority writes the compensation off (GATE-21).', {}),
+  traceLineSchema('budget.released', 'The budget hold ends.', {}),
+  traceLineSchema('release.refused', 'A request to free the budget was refused.', {}),
+  traceLineSchema('identity.revoked', 'The agent identity of the organization is revoked.', {}),
+  traceLineSchema(
     'surfaced',
     'Reconciliation is shown the record, as pending or as settled (GATE-25, 26); `insteadOf`: the archive job wanted to archive it (GATE-27).',
     { as: z.enum(['pending', 'settled']), insteadOf: z.literal('archived').optional() },
   ),
-  kind('archived', 'The record goes to the archive.', {}),
-  kind(
+  traceLineSchema('archived', 'The record goes to the archive.', {}),
+  traceLineSchema(
     'task.ended',
     'The end of the trace of a delegated task; `quiet`: nothing was under way any more; `organization`: `gone` if it never answered again.',
     { quiet: z.boolean(), organization: z.literal('gone').optional() },
@@ -333,11 +374,11 @@ export const observationSchema = z.discriminatedUnion('type', [
 
   // The lines of models that users write. "A protocol of one's own" is made with `defineProtocol`, and has a
   // coordinator and equal participants. "A system of one's own" is made with `defineSystem`, and has any roles.
-  kind('protocol.begun', "A run of a protocol of one's own begins, with so many participants.", {
+  traceLineSchema('protocol.begun', "A run of a protocol of one's own begins, with so many participants.", {
     participants: z.int().min(1),
   }),
-  kind('protocol.ended', "Nothing more happens in a run of a protocol of one's own.", {}),
-  kind(
+  traceLineSchema('protocol.ended', "Nothing more happens in a run of a protocol of one's own.", {}),
+  traceLineSchema(
     'moved',
     "A party of a protocol of one's own has taken an event, and is in another state or has said something.",
     {
@@ -346,7 +387,7 @@ export const observationSchema = z.discriminatedUnion('type', [
       tags: z.array(id).max(64),
     },
   ),
-  kind('stepped', "A step of a party in a system of one's own, or a line about its whole run.", {
+  traceLineSchema('stepped', "A step of a party in a system of one's own, or a line about its whole run.", {
     /**
      * What has caused the step. An `event` is one that no party has sent, and `violation` reports a failed property.
      */
@@ -376,7 +417,7 @@ export type ObservationOf<T extends ObservationType> = Extract<Observation, { ty
 
 /** An observation before the engine adds seq, time, composite, party and cause. */
 type WithoutEnvelope<O> = O extends { type: ObservationType }
-  ? { readonly [K in keyof O as string extends K ? never : K extends keyof typeof envelope ? never : K]: O[K] }
+  ? { readonly [K in keyof O as string extends K ? never : K extends keyof typeof commonLineFields ? never : K]: O[K] }
   : never;
 export type ObservationBody = WithoutEnvelope<Observation>;
 

@@ -69,11 +69,11 @@ export type LegOrder =
   | 'CRASH';
 
 /** The kinds of children, in this order: required ones that can prepare, required ones that cannot, optional ones. */
-export const GROUPS = ['preparing', 'unprepared', 'optional'] as const;
-export type Group = (typeof GROUPS)[number];
+export const CHILD_GROUPS = ['preparing', 'unprepared', 'optional'] as const;
+export type ChildGroup = (typeof CHILD_GROUPS)[number];
 
 /** The groups whose legs receive an order of the head; they are adjacent in `CHILD_GROUPS`. */
-export function addresseesOf(order: string): readonly Group[] {
+export function childGroupsOfOrder(order: string): readonly ChildGroup[] {
   switch (order) {
     case 'DRIVE.UNPREPARED':
       return ['unprepared'];
@@ -83,7 +83,7 @@ export function addresseesOf(order: string): readonly Group[] {
       return ['optional'];
     case 'RESEND':
     case 'CRASH':
-      return GROUPS;
+      return CHILD_GROUPS;
     default:
       return ['preparing'];
   }
@@ -93,7 +93,7 @@ export function addresseesOf(order: string): readonly Group[] {
 export const ROGUE_RECEIPTS = ['EFFECTUATED', 'ABORTED', 'COMPENSATING'] as const satisfies readonly CompositeState[];
 
 /** This value of `to` sends a message back to the party whose message the machine is handling. */
-export const SENDER = 'its sender';
+export const BACK_TO_SENDER = 'its sender';
 
 export type Output =
   /**
@@ -136,7 +136,7 @@ export const LOG_REPLIES = [
 export type LogReply = (typeof LOG_REPLIES)[number];
 
 /** Whether a fault can replace this reply by `CAS.refused_no_value`. That holds for a write that has not won. */
-export const canLoseItsValue = (reply: LogReply): boolean =>
+export const canBecomeRefusalWithoutValue = (reply: LogReply): boolean =>
   reply.startsWith('CAS.') && reply !== 'CAS.won' && reply !== 'CAS.refused_no_value';
 
 /** The names of the XState actions that are outputs. `machine/subset.ts` refuses a machine with any other action. */

@@ -66,7 +66,7 @@ export type SwitchesOf<Table extends RuleTable> = {
 };
 
 /** Returns each rule's value: the one in `changed`, or else that of its switch, or else the reference's. */
-export function valuesUnder<Table extends RuleTable>(
+export function ruleValuesUnderSwitches<Table extends RuleTable>(
   table: Table,
   switches: SwitchesOf<Table>,
   changed: Partial<ValuesOf<Table>>,

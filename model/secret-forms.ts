@@ -3,13 +3,13 @@
  * escaped there. Reports and stored files show `***` in place of each match.
  */
 
-export const HIDDEN = '***';
+export const SECRET_MASK = '***';
 
 /** Matches `Name: value` in a command line with curl's option `-H 'Name: value'`. */
 export const HEADER_OPTION = /(?<=\s(?:-H|--header)[\s=]*(["']))[\w-]+:.*?(?=\1)/g;
 
 /** A secret with fewer characters is part of many unrelated words, so it is hidden only as a word of its own. */
-export const SHORT = 6;
+export const SHORT_SECRET_LENGTH = 6;
 
 /** All strings in a header line that may be secret. Some of them may be empty or equal. */
 export function secretsOfHeader(line: string): readonly string[] {
@@ -47,8 +47,8 @@ const START_OF_LONG_TOKEN = /^[\w+=.~-]{12}(?=[\w+/=.~-]{8,}$)/;
 const REST_OF_TOKEN = '[\\w+/=.~%\\\\-]*';
 
 /** The pattern that matches every occurrence of `secret` in a text. */
-export function patternOf(secret: string): RegExp {
-  if (secret.length < SHORT) return new RegExp(`${WORD_START}${anySpellingOf(secret)}${WORD_END}`, 'g');
+export function patternOfSecret(secret: string): RegExp {
+  if (secret.length < SHORT_SECRET_LENGTH) return new RegExp(`${WORD_START}${anySpellingOf(secret)}${WORD_END}`, 'g');
   if (PLAIN_WORD.test(secret)) return new RegExp(`${NOT_AFTER_SLASH}${anySpellingOf(secret)}${NOT_IN_SCHEME}`, 'g');
   // A message may be cut off in the middle of a long token, so the beginning of the token is enough for a match.
   const start = START_OF_LONG_TOKEN.exec(secret)?.[0];

@@ -5,4 +5,4 @@ export const shellWord = (text: string): string =>
   /^[\w:./@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 
 /** Like `shellWord`, for the name of a draft or a system, in which `+` and `,` need no quotes either. */
-export const draftWord = (name: string): string => (/^[\w:./+,=@-]+$/.test(name) ? name : shellWord(name));
+export const shellWordOfDraftName = (name: string): string => (/^[\w:./+,=@-]+$/.test(name) ? name : shellWord(name));

@@ -78,7 +78,7 @@ const PROVIDER_CALLS: Readonly<Partial<Record<ObservationType, TimelineEvent['pr
 };
 
 /** If the observation ends a call to another party, to a provider or to the log, this returns what a diagram needs for that call's arrow. */
-export function callEndedBy(
+export function arrowFieldsOfEndedCall(
   observation: Observation,
 ): Pick<TimelineEvent, 'reply' | 'providerCall' | 'wrote' | 'read'> {
   if (observation.type === 'log.answered') {
@@ -102,17 +102,17 @@ export function callEndedBy(
  */
 const START_OF_NOTE = /^(?:is (?:called|read|told)|has the task|waits for|answers)\b/;
 
-export const isNote = (observation: Observation): boolean =>
+export const isHarnessNote = (observation: Observation): boolean =>
   observation.type === 'fault' && START_OF_NOTE.test(observation.fault);
 
 /** `isReaction` says that another party has caused the observation, and `next` is the observation after it in the trace. */
-export function kindOf(
+export function timelineKindOf(
   observation: Observation,
   { isReaction, next }: { readonly isReaction: boolean; readonly next: Observation | undefined },
 ): TimelineEvent['kind'] {
   /** A step of a user's own system names its kind itself. */
   if (observation.type === 'stepped') return TIMELINE_EVENT_KINDS.find((kind) => kind === observation.step) ?? 'other';
-  if (isNote(observation) || isReportBeforeEffect(observation, next)) return 'other';
+  if (isHarnessNote(observation) || isReportBeforeEffect(observation, next)) return 'other';
   return KINDS[observation.type] ?? (isReaction ? 'message' : 'other');
 }
 

@@ -7,9 +7,9 @@
  */
 
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
-import { delegationWords } from './delegation/steps.ts';
+import { delegationPhraseOf } from './delegation/steps.ts';
 import type { StepForm } from './results/step-grammar.ts';
-import { sagaWords } from './saga/words.ts';
+import { sagaPhraseOf } from './saga/words.ts';
 
 /** Returns whether the observation is about the run as a whole. Its phrase is then a full sentence that names no party. */
 export const isAboutEntireRun = ({ type, role }: Observation): boolean =>
@@ -17,7 +17,7 @@ export const isAboutEntireRun = ({ type, role }: Observation): boolean =>
 const ENDS: ReadonlySet<ObservationType> = new Set(['run.ended', 'task.ended', 'protocol.ended']);
 
 /** Returns whether the phrase describes an `event` at the party or a `fault` that the party suffers, or undefined if the party acts. */
-export function formOf(observation: Observation): StepForm | undefined {
+export function stepFormOf(observation: Observation): StepForm | undefined {
   switch (observation.type) {
     case 'timer.fired':
     case 'step.timed.out':
@@ -37,7 +37,7 @@ export function formOf(observation: Observation): StepForm | undefined {
 }
 
 /** Returns the phrase of each observation of a trace. A phrase here can say more than `phraseOfObservation`, since a request shows what its reply is about. */
-export function traceWords(trace: readonly Observation[]): readonly string[] {
+export function phrasesOfTrace(trace: readonly Observation[]): readonly string[] {
   const attempts = new Map<string, string | undefined>();
   return trace.map((observation, index) => {
     const writer = `${observation.composite}\n${observation.party}`;
@@ -64,7 +64,7 @@ function whyCommitIsRefused({ composite, role }: Observation, earlier: readonly 
   return missing === undefined ? 'although the log is empty' : `because ${missing.child} has not promised`;
 }
 
-export const eventWords = (observation: Observation): string => wordsOf(observation, undefined);
+export const phraseOfObservation = (observation: Observation): string => wordsOf(observation, undefined);
 
 /** `attempted` is the value of the party's latest write to the log, if that is known. */
 function wordsOf(observation: Observation, attempted: string | undefined): string {
@@ -197,9 +197,9 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return `answers compensation ${observation.attempt}: ${observation.outcome}`;
     /** A step of a user's own system brings its text along. */
     case 'stepped':
-      return observation.step === 'timer' ? timerWords(observation.text) : observation.text;
+      return observation.step === 'timer' ? rewordedTimerPhrase(observation.text) : observation.text;
     default:
-      return delegationWords(observation) ?? sagaWords(observation) ?? observation.type;
+      return delegationPhraseOf(observation) ?? sagaPhraseOf(observation) ?? observation.type;
   }
 }
 
@@ -223,7 +223,7 @@ function answerWords({ operation, outcome, value }: ObservationOf<'log.answered'
 /** Stored traces of a user's own system say "times out (NAME)", which reports reword. */
 const TRACED_TIMER = /^times out \((.*?)\)(?=$|: | \[)/;
 
-export const timerWords = (traced: string): string => traced.replace(TRACED_TIMER, 'timer "$1" expires');
+export const rewordedTimerPhrase = (traced: string): string => traced.replace(TRACED_TIMER, 'timer "$1" expires');
 
 const TIMERS: ReadonlyMap<string, string> = new Map([
   ['reservation', 'reservation timer expires'],

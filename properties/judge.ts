@@ -7,12 +7,12 @@
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
 import {
   type ChildMembership,
-  isInScope,
-  looksAt,
+  followsChild,
   type Monitor,
   type MonitorSettings,
   type Property,
   type PropertyId,
+  readsObservation,
 } from './property.ts';
 import type { Reason } from './results/reasons/index.ts';
 import type { PropertyTally } from './results/verdict.ts';
@@ -114,8 +114,8 @@ export class CompositeJudge {
     const broken: PropertyId[] = [];
     for (const index of this.readers[type] ?? []) {
       const property = this.properties[index] as Property;
-      const hasState = isInScope(property, membership);
-      if (!hasState && !looksAt(property, type, membership)) continue;
+      const hasState = followsChild(property, membership);
+      if (!hasState && !readsObservation(property, type, membership)) continue;
       const monitor = this.monitors[index] as Monitor<unknown, unknown>;
       const progress = this.progresses[index] ?? newProgress(monitor);
       this.progresses[index] = progress;

@@ -181,13 +181,13 @@ const ABOUT_THE_LOG: ReadonlySet<ObservationType> = new Set([
  * Returns whether a property's monitor reads an observation. Of a child outside its scope it reads only the accesses to the log, since
  * those show what the log holds.
  */
-export function looksAt(property: Property, type: ObservationType, membership: ChildMembership): boolean {
+export function readsObservation(property: Property, type: ObservationType, membership: ChildMembership): boolean {
   if (!property.observes.includes(type)) return false;
-  return isInScope(property, membership) || ABOUT_THE_LOG.has(type);
+  return followsChild(property, membership) || ABOUT_THE_LOG.has(type);
 }
 
 /** Returns whether the property's monitor keeps a local state for such a child. */
-export function isInScope({ scope }: Pick<Property, 'scope'>, membership: ChildMembership): boolean {
+export function followsChild({ scope }: Pick<Property, 'scope'>, membership: ChildMembership): boolean {
   switch (scope) {
     case 'listed':
       return true;

@@ -8,8 +8,8 @@
  * it finds the log empty and a CAS follows.
  */
 import { childOf, type Observation } from '../model/observation.ts';
-import { opensDelegationStep, reachedBy } from './delegation/steps.ts';
-import { calledBy, opensSagaStep } from './saga/words.ts';
+import { delegationArrowTarget, opensDelegationStep } from './delegation/steps.ts';
+import { opensSagaStep, sagaArrowTarget } from './saga/words.ts';
 
 /** A party is in the middle of this step, so the party's next observation may still belong to it. */
 interface OpenStep {
@@ -141,8 +141,8 @@ export function arrowOf(observation: Observation): { readonly from: string; read
   const { party } = observation;
   const child = childOf(observation) ?? null;
   /** Both functions return undefined for an observation that is not about a delegated task, or about a saga. */
-  const reachedInTask = reachedBy(observation);
-  const reached = reachedInTask === undefined ? calledBy(observation) : reachedInTask;
+  const reachedInTask = delegationArrowTarget(observation);
+  const reached = reachedInTask === undefined ? sagaArrowTarget(observation) : reachedInTask;
   if (reached !== undefined) return { from: party, to: reached };
   switch (observation.type) {
     case 'log.answered':

@@ -2,27 +2,31 @@
 
 import { childOf, type Observation } from '../model/observation.ts';
 import { observationsOfViolation } from './counterpart.ts';
-import { eventWords, formOf, isAboutEntireRun, traceWords } from './event-words.ts';
+import { isAboutEntireRun, phraseOfObservation, phrasesOfTrace, stepFormOf } from './event-words.ts';
 import type { Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { ScheduleStep } from './results/result.ts';
 import { stepText } from './results/step-grammar.ts';
 
 /** `isAmongSeveral` says that the run has several composites. The sentence then names the party's composite, as in "pay in C17". */
-export function sentence(observation: Observation, isAmongSeveral = false, words = eventWords(observation)): string {
+export function sentenceOfObservation(
+  observation: Observation,
+  isAmongSeveral = false,
+  words = phraseOfObservation(observation),
+): string {
   const isAboutWholeRun = isAboutEntireRun(observation);
   if (isAboutWholeRun) return words;
   /** What the engine observes, such as an injected fault, is ascribed to the party that it concerns. */
   const party = observation.party === 'engine' ? (childOf(observation) ?? 'coordinator') : observation.party;
-  return stepText(isAmongSeveral ? `${party} in ${observation.composite}` : party, words, formOf(observation));
+  return stepText(isAmongSeveral ? `${party} in ${observation.composite}` : party, words, stepFormOf(observation));
 }
 
 /** Returns one line for each registry step, which is one party's reaction to one event. */
 export function scheduleOf(trace: readonly Observation[], isAmongSeveral = false): readonly ScheduleStep[] {
-  const words = traceWords(trace);
+  const words = phrasesOfTrace(trace);
   return registrySteps(trace).map((step) => {
     const observation = trace[step] as Observation;
-    return { text: sentence(observation, isAmongSeveral, words[step]), ...arrowOf(observation) };
+    return { text: sentenceOfObservation(observation, isAmongSeveral, words[step]), ...arrowOf(observation) };
   });
 }
 
@@ -47,7 +51,7 @@ export function scheduleWithOutcomes(trace: readonly Observation[]): readonly Sc
     if (observation.type === 'log.effective' && !isWonCas(nextStep)) {
       /** The log changes before it answers, so the change belongs to the line of that answer. */
       const isOfNextStep = nextStep?.type === 'log.answered' || line < 0;
-      lines[isOfNextStep ? line + 1 : line]?.push(`the ${sentence(observation)}`);
+      lines[isOfNextStep ? line + 1 : line]?.push(`the ${sentenceOfObservation(observation)}`);
     }
     if (!ENDS_OF_RESERVATION.includes(observation.type)) continue;
     /** A child's report `released` comes earlier in the step than the real effect `dropped`, or directly after it. */
@@ -55,7 +59,7 @@ export function scheduleWithOutcomes(trace: readonly Observation[]): readonly Sc
     const repeatsRelease =
       observation.type === 'dropped' &&
       throughNextObservation.some(({ type, party }) => type === 'released' && party === observation.party);
-    if (!repeatsRelease) lines[line]?.push(sentence(observation));
+    if (!repeatsRelease) lines[line]?.push(sentenceOfObservation(observation));
   }
   return schedule.map((step, line) => ({ ...step, text: (lines[line] as string[]).join('; ') }));
 }
@@ -71,6 +75,7 @@ export function violationLines(
   isAmongSeveral = false,
 ): readonly string[] {
   return observationsOfViolation(property, trace).map(
-    (each) => `${each === trace.at(-1) ? 'then' : 'first'}${when(each)}: ${sentence(each, isAmongSeveral)}`,
+    (each) =>
+      `${each === trace.at(-1) ? 'then' : 'first'}${when(each)}: ${sentenceOfObservation(each, isAmongSeveral)}`,
   );
 }

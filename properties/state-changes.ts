@@ -30,7 +30,7 @@ const STIMULI: ReadonlySet<ObservationType> = new Set([
 ]);
 
 /** Returns, for each observation, the parties that change their state there. `nameOf` returns the party that an observation is about. */
-export function changesAt(
+export function stateChangesFromMachines(
   trace: readonly Observation[],
   steps: readonly StatesAfter[],
   nameOf: (observation: Observation) => string,

@@ -21,13 +21,16 @@ const STATE_AFTER: Partial<Readonly<Record<ObservationType, string>>> = {
 };
 
 /** Returns the state of a child after an observation about it, or undefined if the observation does not show the state. */
-export function childAfter({ type }: Observation, before: string | undefined): string | undefined {
+export function childStateAfter({ type }: Observation, before: string | undefined): string | undefined {
   if (type === 'hold.left') return before === 'HOLD' ? 'PREPARED' : undefined;
   return STATE_AFTER[type];
 }
 
 /** Returns, for each observation, the parties that are in another state from there on. `log` is the name of the decision log's party. */
-export function changesInWords(trace: readonly Observation[], log: string): readonly ReadonlyMap<string, string>[] {
+export function stateChangesFromObservations(
+  trace: readonly Observation[],
+  log: string,
+): readonly ReadonlyMap<string, string>[] {
   const known = new Map<string, string>();
   /** For each party that has crashed, this has the state to which the party returns at its restart. */
   const stateBeforeCrash = new Map<string, string>();
@@ -68,7 +71,7 @@ export function changesInWords(trace: readonly Observation[], log: string): read
         return observation.role === 'child' || observation.child === undefined ? [[party, observation.state]] : [];
       default: {
         const child = childOf(observation);
-        return child === undefined ? [] : [[child, childAfter(observation, known.get(child))]];
+        return child === undefined ? [] : [[child, childStateAfter(observation, known.get(child))]];
       }
     }
   };

@@ -3,7 +3,7 @@
  * repeat or prepare another. For example, `log.invoked`, `log.effective` and `log.answered` become "writes ABORT: won".
  */
 import { childOf, type Observation, type ObservationType } from '../model/observation.ts';
-import { formOf, traceWords } from './event-words.ts';
+import { phrasesOfTrace, stepFormOf } from './event-words.ts';
 import type { StepForm } from './results/step-grammar.ts';
 
 /** Each of these says the same as another observation of the same step, or nothing that a reader asks for. */
@@ -43,8 +43,8 @@ export function stepInWords(
   /** A request to the log needs no phrase if its answer follows, since the answer's phrase tells both. */
   const isAnswered = (index: number): boolean =>
     essentials[index]?.type === 'log.invoked' && essentials[index + 1]?.type === 'log.answered';
-  const words = traceWords([...before, ...essentials]).slice(before.length);
+  const words = phrasesOfTrace([...before, ...essentials]).slice(before.length);
   const phrases = [...new Set(words.filter((_, index) => !isAnswered(index)))];
   const party = first.role === 'engine' ? (childOf(first) ?? 'coordinator') : first.party;
-  return { role: first.role, party, phrases, text: phrases.join('; '), form: formOf(first) };
+  return { role: first.role, party, phrases, text: phrases.join('; '), form: stepFormOf(first) };
 }

@@ -6,11 +6,12 @@
  * The cases here are those that reports (`event-words.ts`) have since reworded. For any other, `storedPhraseOf` uses the report's phrase.
  */
 import { childOf, type Observation, type ObservationOf } from '../model/observation.ts';
-import { eventWords } from './event-words.ts';
+import { phraseOfObservation } from './event-words.ts';
 
 const withCode = (code: string | undefined): string => (code === undefined ? '' : ` (${code})`);
 
-export const storedWords = (observation: Observation): string => releasedWords(observation) ?? eventWords(observation);
+export const storedPhraseOf = (observation: Observation): string =>
+  releasedWords(observation) ?? phraseOfObservation(observation);
 
 function releasedWords(observation: Observation): string | undefined {
   const child = childOf(observation) ?? 'a child';

@@ -47,7 +47,7 @@ export const COMPOSITE_THEOREMS = {
 } as const satisfies Record<string, Theorem>;
 
 /** A violation of these is as harmful as a split, so a comparison reports a new violation as a broken claim. */
-export const FURTHER_CLAIMS: readonly Theorem[] = [
+export const CLAIMS_AS_SEVERE_AS_SPLIT: readonly Theorem[] = [
   { name: 'No double post', statement: 'a child posts at most once, and undoes at most once', property: 'DUP' },
   { name: 'No false receipt', statement: 'a composite receipt is true when it is issued', property: 'RCPT' },
 ];

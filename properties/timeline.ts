@@ -5,18 +5,18 @@
  */
 
 import { isAddedMessage, type Observation, type ObservationType } from '../model/observation.ts';
-import { reasonInTrace } from './composite/reasons.ts';
+import { diagnoseViolationFromTrace } from './composite/reasons.ts';
 import { observationsOfViolation } from './counterpart.ts';
-import { callEndedBy, isNote, kindOf } from './event-kinds.ts';
-import { formOf, isAboutEntireRun, traceWords } from './event-words.ts';
+import { arrowFieldsOfEndedCall, isHarnessNote, timelineKindOf } from './event-kinds.ts';
+import { isAboutEntireRun, phrasesOfTrace, stepFormOf } from './event-words.ts';
 import { CompositeJudge } from './judge.ts';
 import type { MonitorSettings, Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { RuleReason } from './results/reasons/index.ts';
 import type { Timeline, TimelineChart, TimelineEvent } from './results/timeline.ts';
 import { type PropertyVerdict, propertyVerdict } from './results/verdict.ts';
-import { changesAt, type StatesAfter } from './state-changes.ts';
-import { changesInWords } from './states-in-words.ts';
+import { type StatesAfter, stateChangesFromMachines } from './state-changes.ts';
+import { stateChangesFromObservations } from './states-in-words.ts';
 import { partiesOf } from './timeline-parties.ts';
 
 export interface TimelineOptions {
@@ -43,12 +43,15 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
   const { parties, nameOf, log } = partiesOf(trace);
   /** Returns the index of a party, or -1. */
   const partyAt = (name: string): number => parties.findIndex((each) => each.name === name);
-  const newStates = machines === undefined ? changesInWords(trace, log) : changesAt(trace, machines.steps, nameOf);
+  const newStates =
+    machines === undefined
+      ? stateChangesFromObservations(trace, log)
+      : stateChangesFromMachines(trace, machines.steps, nameOf);
   const { newVerdicts, violationReasons } = judgeTrace(trace, options);
   const chartsByParty = parties.map(({ name }) => machines?.chartOf(name));
   const charts = [...new Set(chartsByParty)].filter((each) => each !== undefined);
   const steps = new Set(registrySteps(trace));
-  const words = traceWords(trace);
+  const words = phrasesOfTrace(trace);
   const places = new Map(trace.map(({ seq }, place) => [seq, place]));
 
   const events = trace.map((observation, place): TimelineEvent => {
@@ -56,13 +59,13 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
      * A form says that the party does not act here. Either an event such as a timer happens at the party, or the
      * party suffers a fault.
      */
-    const form = formOf(observation);
+    const form = stepFormOf(observation);
     const cause = observation.cause === undefined ? undefined : places.get(observation.cause);
     const origin = cause === undefined ? undefined : trace[cause];
     const isReaction = origin !== undefined && nameOf(origin) !== nameOf(observation);
     const triggerNote = triggerNoteOf(observation, triggers?.get(observation.seq), { hasCause: cause !== undefined });
     /** A short printout has only the registry steps (each party's reaction to one event), the harness's notes, and messages that a draft adds. */
-    const isDetail = !steps.has(place) && !isNote(observation) && !isAddedMessage(observation);
+    const isDetail = !steps.has(place) && !isHarnessNote(observation) && !isAddedMessage(observation);
     const states = [...(newStates[place] ?? [])].flatMap(([name, state]): readonly [number, string][] =>
       partyAt(name) < 0 ? [] : [[partyAt(name), state]],
     );
@@ -71,7 +74,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       seq: observation.seq,
       at: clock === 'steps' ? place : observation.at,
       party: partyAt(nameOf(observation)),
-      kind: kindOf(observation, { isReaction, next: trace[place + 1] }),
+      kind: timelineKindOf(observation, { isReaction, next: trace[place + 1] }),
       text: `${words[place]}${triggerNote === undefined ? '' : ` (${triggerNote})`}`,
       ...(form === undefined ? {} : { form }),
       ...(cause === undefined ? {} : { cause }),
@@ -81,7 +84,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       /** `released` is only what the child says. The real effect is `dropped`. */
       ...(observation.type === 'released' ? { isClaim: true } : {}),
       /** If the observation is the result of a call, this adds what was read, written or done, for the call's arrow. */
-      ...callEndedBy(observation),
+      ...arrowFieldsOfEndedCall(observation),
       ...(isDetail ? { isDetail: true } : {}),
       ...(states.length === 0 ? {} : { states }),
       ...(verdicts.length === 0 ? {} : { verdicts }),
@@ -114,7 +117,7 @@ function judgeTrace(trace: readonly Observation[], { properties, judgement }: Ti
   const violationReasons: RuleReason[] = [];
   const newVerdicts = trace.map((observation, place) => {
     for (const rule of judge.observe(observation)) {
-      const why = judge.reasonOf(rule) ?? reasonInTrace(rule, trace.slice(0, place + 1));
+      const why = judge.reasonOf(rule) ?? diagnoseViolationFromTrace(rule, trace.slice(0, place + 1));
       if (why !== undefined) violationReasons.push({ rule, ...why });
     }
     return judge.results().flatMap(({ tally }, property): readonly VerdictChange[] => {

@@ -8,12 +8,12 @@ const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 const escaped = (character: string): string => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
 
 /** The text on one line, without anything that a terminal would execute. */
-export function oneLine(text: string): string {
+export function sanitizedLine(text: string): string {
   return text.replace(UNPRINTABLE, escaped);
 }
 
 /** Removes characters that XML 1.0 forbids even as references. */
-export function xmlCharacters(text: string): string {
+export function escapeNonXml(text: string): string {
   return text.replace(NOT_XML, escaped);
 }
 
@@ -25,11 +25,11 @@ export function truncated(text: string, max: number): string {
 }
 
 /** 1234567 as 1,234,567, in every locale. */
-export function grouped(count: number): string {
+export function formatNumber(count: number): string {
   return Number.isSafeInteger(count) ? String(count).replace(/\B(?=(\d{3})+$)/g, ',') : String(count);
 }
 
 /** `1 run`, `1,000 runs`. */
-export function counted(count: number, singular: string, plural: string = `${singular}s`): string {
-  return `${grouped(count)} ${count === 1 ? singular : plural}`;
+export function countWithNoun(count: number, singular: string, plural: string = `${singular}s`): string {
+  return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
 }

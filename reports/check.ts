@@ -30,8 +30,8 @@ export const CONCLUSIONS = ['held', 'violated', 'inconclusive'] as const;
 export type Conclusion = (typeof CONCLUSIONS)[number];
 
 /** A record may come from another machine, so the length of its strings is limited. */
-export const recordText = z.string().max(65_536);
-const text = recordText;
+export const boundedString = z.string().max(65_536);
+const text = boundedString;
 
 /** `seen` has what was observed, as sentences. `reasons` has the diagnoses, each a code with facts. `schedule` has the printed steps. */
 const evidenceSchema = z.strictObject({
@@ -90,4 +90,5 @@ export const checkSchema = z.strictObject({
 export type Check = Plain<typeof checkSchema>;
 
 /** A check that was skipped because another one failed (`followsFrom`) still counts as present for a policy. */
-export const isAsked = ({ required, followsFrom }: Check): boolean => required || followsFrom !== undefined;
+export const isRequiredOrPreempted = ({ required, followsFrom }: Check): boolean =>
+  required || followsFrom !== undefined;

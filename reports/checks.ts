@@ -14,16 +14,22 @@ import type {
   VerificationResult,
 } from '../properties/results/result.ts';
 import type { TraceProperty, TraceResult } from '../properties/results/trace-result.ts';
-import { counted } from './characters.ts';
+import { countWithNoun } from './characters.ts';
 import type { Check, Conclusion } from './check.ts';
 import { comparisonChecks } from './comparison-checks.ts';
 import { conformanceChecks } from './conformance-checks.ts';
-import { evidenceOfFailure, evidenceOfFinding, evidenceOfReplay, evidenceOfTrace } from './evidence.ts';
-import { findingsChecks, runCheck } from './findings-checks.ts';
+import { evidenceOfFailure, evidenceOfLintFinding, evidenceOfReplay, evidenceOfTrace } from './evidence.ts';
+import { counterexampleFoundCheck, findingsChecks } from './findings-checks.ts';
 import { matrixChecks } from './matrix-checks.ts';
-import { planChecks } from './plan-checks.ts';
+import { faultPlanChecks } from './plan-checks.ts';
 import { lostProofChecks, proofChecks } from './proof-checks.ts';
-import { exploredWhy, killVerdict, mutantVerdict, propertyWhy, replayVerdict } from './reasons.ts';
+import {
+  expectedCatchVerdict,
+  explainModelCheckerVerdict,
+  explainPropertyVerdict,
+  mutantVerdict,
+  replayVerdict,
+} from './reasons.ts';
 import { checksOfWarnings, failingWarnings } from './remarks.ts';
 import type { Report } from './report.ts';
 
@@ -94,38 +100,38 @@ const WORST_DEFECT = 'AMB-03';
  */
 function mainChecks({ lint, campaign, mutants, fastCheck, proofs = [], defect }: MainResult): readonly Check[] {
   const ofDocuments = lint.flatMap((each) => lintChecks(each, each.expected));
-  const ofSearchesAndProofs = [...planChecks(fastCheck), ...proofs.flatMap(proofChecks)];
+  const ofSearchesAndProofs = [...faultPlanChecks(fastCheck), ...proofs.flatMap(proofChecks)];
   return [
     ...atLeastOneRequired('lint', 'documents', 'no document was judged', ofDocuments),
     ...campaignChecks(campaign),
     ...atLeastOneRequired('mutations', campaign.draft, 'no mutation was tried', mutants.map(mutantCheck)),
     /** Users' scripts read the number of checks, so the following ones appear only if they do not hold. */
     ...ofSearchesAndProofs.filter(({ verdict }) => verdict !== 'held'),
-    ...(defect?.run === null ? [runCheck(WORST_DEFECT, defect)] : []),
+    ...(defect?.run === null ? [counterexampleFoundCheck(WORST_DEFECT, defect)] : []),
   ];
 }
 
 /** A document is refused for MUST findings, not for SHOULD findings. */
-export function isRefused({ findings }: LintResult): boolean {
+export function hasMustFinding({ findings }: LintResult): boolean {
   return findings.some(({ level }) => level === 'MUST');
 }
 
 /** SHOULD findings are reported as checks that are not required. */
 function lintChecks(result: LintResult, expected: 'accepted' | 'refused'): readonly Check[] {
   const musts = result.findings.filter(({ level }) => level === 'MUST');
-  const why = isRefused(result)
+  const why = hasMustFinding(result)
     ? `refused: ${musts.map(({ rule, pointer }) => `${rule} at ${pointer === '' ? 'the whole document' : pointer}`).join(', ')}`
     : 'no MUST finding';
-  const verdict = isRefused(result) === (expected === 'refused') ? 'held' : 'violated';
+  const verdict = hasMustFinding(result) === (expected === 'refused') ? 'held' : 'violated';
   const name = `${result.file} is ${expected}`;
-  const shows = verdict === 'violated' ? musts.map((finding) => evidenceOfFinding(result, finding)) : [];
+  const shows = verdict === 'violated' ? musts.map((finding) => evidenceOfLintFinding(result, finding)) : [];
   const common = { suite: 'lint', subject: 'documents' } as const;
   const recommendations = result.findings
     .filter(({ level }) => level === 'SHOULD')
     .map((finding): Check => {
       const place = `${result.file}${finding.pointer === '' ? '' : ` at ${finding.pointer}`}`;
       const found = { name: `${finding.rule} in ${place}`, verdict: 'violated', why: finding.message } as const;
-      return { ...common, ...found, required: false, shows: [evidenceOfFinding(result, finding)] };
+      return { ...common, ...found, required: false, shows: [evidenceOfLintFinding(result, finding)] };
     });
   return [{ ...common, name, required: true, verdict, why, shows }, ...recommendations];
 }
@@ -138,7 +144,7 @@ function campaignChecks(campaign: CampaignResult): readonly Check[] {
     name: `all runs of ${composite}`,
     required: true,
     verdict: 'not judged',
-    why: `interrupted after ${counted(runs, 'run')} of ${requested}`,
+    why: `interrupted after ${countWithNoun(runs, 'run')} of ${requested}`,
     shows: [],
   };
   const checks = properties.map(
@@ -148,7 +154,7 @@ function campaignChecks(campaign: CampaignResult): readonly Check[] {
       name: `${result.property} of ${composite}`,
       required: result.required,
       verdict: result.verdict,
-      why: propertyWhy(result, minimum, 'run'),
+      why: explainPropertyVerdict(result, minimum, 'run'),
       shows: failures.filter(({ property }) => property === result.property).map(evidenceOfFailure),
     }),
   );
@@ -161,7 +167,7 @@ function campaignChecks(campaign: CampaignResult): readonly Check[] {
         name: `fault "${name}" of ${composite}`,
         required: true,
         verdict: 'not exercised',
-        why: `it never occurred in ${counted(runs, 'run')}; try more runs, or leave it out if it cannot happen`,
+        why: `it never occurred in ${countWithNoun(runs, 'run')}; try more runs, or leave it out if it cannot happen`,
         shows: [],
       }),
     );
@@ -204,7 +210,7 @@ function mutationTableChecks({ rows }: MutationTableResult): readonly Check[] {
         name: `${row.mutation} is caught by ${kill.by}`,
         /** `acceptedDifference` explains why this check need not catch the mutation after all. */
         required: kill.acceptedDifference === null,
-        ...killVerdict(kill, row),
+        ...expectedCatchVerdict(kill, row),
         shows: kill.failure === null ? [] : [evidenceOfFailure(kill.failure)],
       };
     }),
@@ -229,13 +235,13 @@ function traceChecks({ file, options, composites, others, unknownNames = [] }: T
         name: `${result.property} of ${composite}`,
         required: result.required,
         verdict: result.verdict,
-        why: `${propertyWhy(result, 1, 'place')}${missingLinesText(result)}${where}`,
+        why: `${explainPropertyVerdict(result, 1, 'place')}${missingLinesText(result)}${where}`,
         shows: found === undefined ? [] : [evidenceOfTrace({ file, options }, composite, found)],
       };
     }),
   );
   const counts = others.verdicts.map(({ property, required, verdict, composites: count }): Check => {
-    const name = `${property} of ${counted(count, 'more composite')}`;
+    const name = `${property} of ${countWithNoun(count, 'more composite')}`;
     const why = `${verdict} in each of them`;
     return { suite: 'trace', subject: file, name: `${name}, ${verdict}`, required, verdict, why, shows: [] };
   });
@@ -277,7 +283,7 @@ function verificationChecks(result: VerificationResult): readonly Check[] {
       name: `${each.property} of ${composite}`,
       required: each.required,
       verdict: each.verdict,
-      why: exploredWhy(each, result),
+      why: explainModelCheckerVerdict(each, result),
       shows: failures.filter(({ property }) => property === each.property).map(evidenceOfFailure),
     }),
   );
@@ -287,7 +293,7 @@ function verificationChecks(result: VerificationResult): readonly Check[] {
     name: `all schedules of ${composite}`,
     required: true,
     verdict: bounded === null ? 'held' : 'not judged',
-    why: bounded === null ? `complete: ${counted(result.states, 'state')}` : `bounded: ${bounded}`,
+    why: bounded === null ? `complete: ${countWithNoun(result.states, 'state')}` : `bounded: ${bounded}`,
     shows: [],
   };
   return [

@@ -19,9 +19,9 @@ import {
   isUnderHonestCoordinator,
   type SeparatingSchedule,
 } from '../properties/results/result.ts';
-import { counted } from './characters.ts';
+import { countWithNoun } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
-import { commandWith, quoted } from './evidence.ts';
+import { commandWithOptions, shellQuoted } from './evidence.ts';
 
 export const comparisonChecks = (result: ComparisonResult): readonly Check[] => [
   ...claimChecks(result),
@@ -33,7 +33,7 @@ export const comparisonChecks = (result: ComparisonResult): readonly Check[] => 
  * With `--sink`, a real service runs the test vectors that tell the two drafts apart. The vectors change with the
  * draft, whereas the policy of a CI gate lists checks by name. So all vectors share one check.
  */
-export const SINK_CHECK = 'the sink follows the changed draft in its vectors';
+export const VECTORS_CHECK_NAME = 'the sink follows the changed draft in its vectors';
 
 function sinkChecks({ sink }: ComparisonResult): readonly Check[] {
   if (sink === undefined) return [];
@@ -42,7 +42,16 @@ function sinkChecks({ sink }: ComparisonResult): readonly Check[] {
   ];
   const { target: subject, summary: why, errorOf } = sink;
   return [
-    { suite: 'cases', subject, name: SINK_CHECK, required: true, verdict, why, shows: [], ...(errorOf && { errorOf }) },
+    {
+      suite: 'cases',
+      subject,
+      name: VECTORS_CHECK_NAME,
+      required: true,
+      verdict,
+      why,
+      shows: [],
+      ...(errorOf && { errorOf }),
+    },
   ];
 }
 
@@ -50,13 +59,14 @@ function sinkChecks({ sink }: ComparisonResult): readonly Check[] {
  * Whether a dishonest coordinator can violate Theorem 1 in the changed draft, but not in the baseline. The properties
  * are compared with an honest coordinator only, so this claim needs a check of its own.
  */
-export const isBrokenByDishonesty = ({ coordinator, run, inBaseline }: ClaimAnswer): boolean =>
+export const isBrokenByDishonestCoordinator = ({ coordinator, run, inBaseline }: ClaimAnswer): boolean =>
   coordinator === 'dishonest' && run !== undefined && inBaseline !== true;
 
-export const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
+export const isWorseInChangedDraft = ({ change }: ComparedProperty): boolean =>
+  change === 'broken' || change === 'sooner';
 
 /** The name of the check that has the run of a claim. */
-export const checkOfClaim = (answer: ClaimAnswer, baseline: string): string =>
+export const checkNameOfClaim = (answer: ClaimAnswer, baseline: string): string =>
   isUnderHonestCoordinator(answer) ? propertyCheckName(answer.property, baseline) : claimCheckName(answer.claim);
 
 const claimCheckName = (claim: string): string => `the claim "${claim}" is kept`;
@@ -67,11 +77,11 @@ const propertyCheckName = (property: string, baseline: string): string =>
  * The name of a check as a report shows it. The check of a property is stored under a name such as `T1 falls no sooner than in
  * reference`, by which policies and baselines know it.
  */
-export const shownNameOf = ({ name }: Pick<Check, 'name'>): string =>
+export const displayNameOfCheck = ({ name }: Pick<Check, 'name'>): string =>
   name.replace(/^(\S+) falls no sooner than in .*/, '$1');
 
 /** Whether the comparison was interrupted after the claims, before the other properties were compared. */
-export const hasOnlyClaims = ({ claims, settings }: ComparisonResult): boolean =>
+export const wasInterruptedAfterClaims = ({ claims, settings }: ComparisonResult): boolean =>
   claims !== undefined && settings.length === 0;
 
 /** Scripts rely on the number of checks, so a claim gets one only if it says more than the check of its property. */
@@ -79,7 +89,7 @@ function claimChecks(result: ComparisonResult): readonly Check[] {
   const { drafts, claims = [] } = result;
   const common = { suite: 'properties', subject: drafts[CHANGED] } as const;
   const checks = claims
-    .filter((answer) => answer.required && (isBrokenByDishonesty(answer) || answer.verdict === 'undecided'))
+    .filter((answer) => answer.required && (isBrokenByDishonestCoordinator(answer) || answer.verdict === 'undecided'))
     .map(
       ({ claim, detail, run }): Check => ({
         ...common,
@@ -98,11 +108,12 @@ function claimChecks(result: ComparisonResult): readonly Check[] {
     why: 'it was interrupted',
     shows: [],
   };
-  return hasOnlyClaims(result) ? [...checks, rest] : checks;
+  return wasInterruptedAfterClaims(result) ? [...checks, rest] : checks;
 }
 
 /** `why` is set if the engine could not check the property, or has found it violated without a schedule. */
-export const isUnjudged = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
+export const couldNotBeChecked = ({ verdict, why }: ComparedVerdict): boolean =>
+  why !== undefined && verdict !== 'violated';
 
 /**
  * Returns the runs in which the changed draft violates a property. The run of a claim was printed before a shorter one could be known, and is
@@ -122,17 +133,17 @@ function propertyChecks(result: ComparisonResult): readonly Check[] {
   return properties.map((row): Check => {
     const { property, verdicts } = row;
     const now = verdicts[CHANGED];
-    const runs = isWorse(row) ? runsThatViolate(property, result) : [];
+    const runs = isWorseInChangedDraft(row) ? runsThatViolate(property, result) : [];
     /** Both drafts violate the property, and a search that was cut off may hide a shorter run of the change. */
-    const mayFailSooner = !isWorse(row) && now.verdict === 'violated' && !isComplete;
+    const mayFailSooner = !isWorseInChangedDraft(row) && now.verdict === 'violated' && !isComplete;
     const isOpen = mayFailSooner || now.verdict === 'not judged';
-    const verdictUnlessWorse = isOpen ? 'not judged' : isUnjudged(now) ? now.verdict : 'held';
+    const verdictUnlessWorse = isOpen ? 'not judged' : couldNotBeChecked(now) ? now.verdict : 'held';
     return {
       suite: 'properties',
       subject: changed,
       name: propertyCheckName(property, baseline),
       required: now.claimed && !accepted.includes(property),
-      verdict: isWorse(row) ? 'violated' : verdictUnlessWorse,
+      verdict: isWorseInChangedDraft(row) ? 'violated' : verdictUnlessWorse,
       why: `${changeText(row, runs[0], result)}${mayFailSooner ? ', and a search stopped at --max-states' : ''}`,
       shows: runs.map((run) => evidenceOfDifference(run, result)),
     };
@@ -147,7 +158,7 @@ function changeText(
 ): string {
   const claim = claims.find((each) => each.property === property && isUnderHonestCoordinator(each))?.claim;
   const does = claim === undefined ? `the change departs from ${property}` : `the change breaks "${claim}"`;
-  const where = run === undefined ? '' : ` in ${counted(stepCountOf(run.schedule), 'step')}`;
+  const where = run === undefined ? '' : ` in ${countWithNoun(stepCountOf(run.schedule), 'step')}`;
   const how = `${where}${parenthesised(run?.setting ?? now.why)}`;
   if (change === 'broken') return `${does}${how}`;
   if (change === 'sooner') return `${does}${how}, sooner than ${baseline} does`;
@@ -176,11 +187,13 @@ function evidenceOfDifference(run: SeparatingSchedule, { drafts, options }: Comp
     rule,
     clauses,
     where: { name: 'setting', value: settingText(run) },
-    seen: parting === null ? [] : [`${baseline}, after ${counted(parting.common, 'step')}: ${instead.join(', ')}`],
+    seen:
+      parting === null ? [] : [`${baseline}, after ${countWithNoun(parting.common, 'step')}: ${instead.join(', ')}`],
     schedule,
     fix: null,
     file: null,
-    replay: run.replay ?? commandWith(`finality compare ${quoted(baseline)} ${quoted(changed)}`, options),
+    replay:
+      run.replay ?? commandWithOptions(`finality compare ${shellQuoted(baseline)} ${shellQuoted(changed)}`, options),
     ...(timeline === undefined ? {} : { timeline }),
     other: { draft: baseline, common: parting?.common ?? schedule.length, instead: parting?.instead ?? [] },
   };

@@ -6,25 +6,30 @@
  * The input is a record: its checks, and its *facts*, which are named strings. Here "the baseline" is the first draft, and "the text" is the Internet-Draft.
  */
 
-import { numbersOf, stepCountOf } from '../properties/results/failure.ts';
+import { stepCountOf, stepNumbersOfSchedule } from '../properties/results/failure.ts';
 import type { TransitionChange } from '../properties/results/result.ts';
-import { counted } from './characters.ts';
+import { countWithNoun } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
 import { type Conclusion, conclusionOf } from './checks.ts';
-import { SINK_CHECK, shownNameOf } from './comparison-checks.ts';
+import { displayNameOfCheck, VECTORS_CHECK_NAME } from './comparison-checks.ts';
 import { tallyText } from './explanation/index.ts';
-import { openChecks } from './formats/judged-checks.ts';
-import { IN_BASELINE, IN_FIRST_DRAFT, rowsOf, transitionsIn } from './run/comparison-facts.ts';
-import type { Named } from './run/record.ts';
-import { NO_COMMIT, NO_PASSAGE, PASSAGES_TITLE, PROOF_IS_LOST } from './text/change-notes.ts';
-import { otherColumn } from './text/comparison.ts';
+import { unpassedChecksByCause } from './formats/judged-checks.ts';
+import {
+  ALSO_BROKEN_SHOWN_TEXT,
+  ALSO_BROKEN_STORED_TEXT,
+  tableRowsInFacts,
+  transitionsIn,
+} from './run/comparison-facts.ts';
+import type { RunFact } from './run/record.ts';
+import { CLAUSES_TO_REWRITE_TITLE, NO_CLAUSE_TO_REWRITE, NO_COMMIT_NOTE, PROOF_IS_LOST } from './text/change-notes.ts';
+import { otherDraftColumn } from './text/comparison.ts';
 
 export interface TableBlock {
   readonly kind: 'table';
   readonly headings: readonly string[];
   readonly rows: readonly (readonly string[])[];
   /** A reader copies this table, so no format leaves rows out. */
-  readonly isWhole?: true;
+  readonly isNeverTruncated?: true;
 }
 
 export type Block =
@@ -97,11 +102,11 @@ function listed(names: readonly string[]): string {
   return `${names.slice(0, MOST_NAMED).join(', ')}${more}`;
 }
 
-function changeSection(facts: readonly Named[]): Section {
+function changeSection(facts: readonly RunFact[]): Section {
   const [draft, baseline] = ['draft', 'compared with'].map((fact) => facts.find(({ name }) => name === fact)?.value);
   const transitions = transitionsIn(facts);
   const changes: readonly Block[] = [
-    ...table(['rule or switch', 'decides', 'before', 'now'], rowsOf(facts, 'changed rule')),
+    ...table(['rule or switch', 'decides', 'before', 'now'], tableRowsInFacts(facts, 'changed rule')),
     ...(transitions.length === 0 ? [] : [{ kind: 'transitions', transitions } as const]),
   ];
   const lead =
@@ -112,14 +117,14 @@ function changeSection(facts: readonly Named[]): Section {
   return { title: 'The change', blocks: [text([lead, ...parts].join(' ')), ...changes, text(NOT_LISTED)] };
 }
 
-function claimsSection(claims: readonly Claim[], facts: readonly Named[]): Section {
+function claimsSection(claims: readonly Claim[], facts: readonly RunFact[]): Section {
   const rows = claims.map(({ name, property, statement, verdict, scope }) => [
     `${name} (${property})`,
     statement,
     scope.startsWith(PROOF_IS_LOST) ? 'proof lost' : verdict,
-    scope.replace(IN_BASELINE, IN_FIRST_DRAFT),
+    scope.replace(ALSO_BROKEN_STORED_TEXT, ALSO_BROKEN_SHOWN_TEXT),
   ]);
-  const notes = rowsOf(facts, 'note');
+  const notes = tableRowsInFacts(facts, 'note');
   const namesUsualFaults = [...rows, ...notes].flat().some((cell) => cell.includes('the usual faults'));
   return {
     title: 'The claims',
@@ -132,12 +137,12 @@ function claimsSection(claims: readonly Claim[], facts: readonly Named[]): Secti
 }
 
 const runTitle = ({ label, schedule }: Evidence): string =>
-  `A run that violates ${label}, in ${counted(stepCountOf(schedule), 'step')}`;
+  `A run that violates ${label}, in ${countWithNoun(stepCountOf(schedule), 'step')}`;
 
 /** The steps of a run, beside what the baseline does. */
 export function runTable({ label, schedule, other }: Evidence): TableBlock {
-  const beside = otherColumn(schedule.length, other ?? null);
-  const numbers = numbersOf(schedule);
+  const beside = otherDraftColumn(schedule.length, other ?? null);
+  const numbers = stepNumbersOfSchedule(schedule);
   const rows = schedule.map((step, index) => [
     String(numbers[index] ?? ''),
     index === schedule.length - 1 ? `${step.text} ← violates ${label}` : step.text,
@@ -146,13 +151,13 @@ export function runTable({ label, schedule, other }: Evidence): TableBlock {
   return { kind: 'table', headings: ['step', 'with the change', other?.draft ?? 'without the change'], rows };
 }
 
-export const runLead = ({ rule, where }: Evidence): string => `The rule: ${rule} The search: ${where.value}.`;
+export const runIntroduction = ({ rule, where }: Evidence): string => `The rule: ${rule} The search: ${where.value}.`;
 
 /** A check is *open* if it has not passed. Open checks with the same reason share one sentence. */
 function openNotes(open: readonly Check[]): readonly Block[] {
   return [...new Set(open.map(({ why }) => why))].map((why) => {
     const own = open.filter((check) => check.why === why);
-    const names = own.map(shownNameOf);
+    const names = own.map(displayNameOfCheck);
     return text(`${listed(names)}: ${why}.`, own[0]?.verdict === 'violated' ? 'Failed' : 'Undecided');
   });
 }
@@ -174,11 +179,16 @@ function otherRulesSection(departures: readonly Check[], open: readonly Check[])
   };
 }
 
-function passagesSection(facts: readonly Named[]): Section {
-  const rows = rowsOf(facts, 'affected clause').map((cells) => cells.map((cell) => cell.replaceAll('**', '')));
+function passagesSection(facts: readonly RunFact[]): Section {
+  const rows = tableRowsInFacts(facts, 'affected clause').map((cells) =>
+    cells.map((cell) => cell.replaceAll('**', '')),
+  );
   // The column "also check" has the other clauses that the same rules and properties cite. They may still be true.
   const headings = ['clause', 'says now, in our words', 'because of', 'also check'];
-  return { title: PASSAGES_TITLE, blocks: rows.length === 0 ? [text(NO_PASSAGE)] : table(headings, rows) };
+  return {
+    title: CLAUSES_TO_REWRITE_TITLE,
+    blocks: rows.length === 0 ? [text(NO_CLAUSE_TO_REWRITE)] : table(headings, rows),
+  };
 }
 
 export const VECTORS_TITLE = 'Test vectors for the change';
@@ -190,21 +200,25 @@ export const VECTORS_TITLE = 'Test vectors for the change';
  *
  * The result is empty unless the comparison was asked for its vectors.
  */
-function vectorsSections(facts: readonly Named[]): readonly Section[] {
-  const [summary, ...notes] = rowsOf(facts, 'note on the vectors').map(([label, note = '']) => text(note, label));
+function vectorsSections(facts: readonly RunFact[]): readonly Section[] {
+  const [summary, ...notes] = tableRowsInFacts(facts, 'note on the vectors').map(([label, note = '']) =>
+    text(note, label),
+  );
   if (summary === undefined) return [];
-  const rows = rowsOf(facts, 'vector').map((cells, index) => [String(index + 1), ...cells]);
+  const rows = tableRowsInFacts(facts, 'vector').map((cells, index) => [String(index + 1), ...cells]);
   const ofSink = facts.some(({ name }) => name === 'target') ? ['the sink', 'it follows'] : [];
   const headings = ['vector', 'steps', 'A allows', 'B allows', ...ofSink];
-  const tables = rows.length === 0 ? [] : [{ kind: 'table', headings, rows, isWhole: true } as const];
+  const tables = rows.length === 0 ? [] : [{ kind: 'table', headings, rows, isNeverTruncated: true } as const];
   return [{ title: VECTORS_TITLE, blocks: [summary, ...tables, ...notes] }];
 }
 
 /** Only a comparison that passes is said to keep claims. The headline of any other begins with what is wrong. */
 function headlineOf(claims: readonly Claim[], departures: readonly Check[], passes: boolean): string {
   const namesOf = (some: readonly Claim[]): string => some.map(({ name }) => name).join('; ');
-  const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
-  if (broken.length > 0) return `The change breaks ${counted(broken.length, 'claim')}: ${namesOf(broken)}`;
+  const broken = claims.filter(
+    ({ verdict, scope }) => verdict === 'broken' && !scope.includes(ALSO_BROKEN_STORED_TEXT),
+  );
+  if (broken.length > 0) return `The change breaks ${countWithNoun(broken.length, 'claim')}: ${namesOf(broken)}`;
   // A claim that has lost its proof has passed only small searches, so it is not called kept.
   const lost = claims.filter(({ scope }) => scope.startsWith(PROOF_IS_LOST));
   const countOf = (verdict: string): number =>
@@ -215,7 +229,7 @@ function headlineOf(claims: readonly Claim[], departures: readonly Check[], pass
     .join(', ');
   const flaws = [
     ...(lost.length === 0 ? [] : [`loses the proof of ${namesOf(lost)}, which may be broken`]),
-    ...(departures.length === 0 ? [] : [`departs from ${counted(departures.length, 'other rule')}`]),
+    ...(departures.length === 0 ? [] : [`departs from ${countWithNoun(departures.length, 'other rule')}`]),
   ].join(', and ');
   const ofAll = `of the ${claims.length} claims`;
   if (!passes) return `The change ${flaws || 'does not pass'}${counts === '' ? '' : ` (${ofAll}: ${counts})`}`;
@@ -225,7 +239,7 @@ function headlineOf(claims: readonly Claim[], departures: readonly Check[], pass
 }
 
 function outcomeOf(checks: readonly Check[], departures: readonly Check[], breaksClaim: boolean): string {
-  const ofSink = checks.filter(({ name }) => name === SINK_CHECK).map(({ why }) => why);
+  const ofSink = checks.filter(({ name }) => name === VECTORS_CHECK_NAME).map(({ why }) => why);
   const tally = [`Its checks: ${tallyText(checks)}.`, ...ofSink].join(' ');
   const conclusion = conclusionOf(checks);
   if (conclusion === 'held') return `The comparison passes. ${tally}`;
@@ -245,8 +259,8 @@ const selectsRunOf = ({ checkWithShownRun }: Claim, check: Check): boolean =>
  * Returns undefined for a record without claims. Such a record is of another command, of a release before 0.9.0, or of
  * a comparison of two systems that a user has defined, in place of two drafts.
  */
-export function comparisonReport(facts: readonly Named[], checks: readonly Check[]): ComparisonReport | undefined {
-  const claims = rowsOf(facts, 'claim').map(
+export function comparisonReport(facts: readonly RunFact[], checks: readonly Check[]): ComparisonReport | undefined {
+  const claims = tableRowsInFacts(facts, 'claim').map(
     ([name = '', property = '', statement = '', verdict = '', scope = '', checkWithShownRun]): Claim => ({
       name,
       property,
@@ -263,10 +277,10 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
   const departures = withRuns.filter((check) => !ofClaims.includes(check));
   const run = ofClaims.find((check) => claims.some((claim) => selectsRunOf(claim, check)))?.shows[0];
   const passes = conclusionOf(checks) === 'held';
-  const preventsCommits = rowsOf(facts, 'note').some(([, note]) => note === NO_COMMIT);
+  const preventsCommits = tableRowsInFacts(facts, 'note').some(([, note]) => note === NO_COMMIT_NOTE);
   const breaksClaim = ofClaims.some(({ required }) => required);
   // `VECTORS_CHECK_NAME` says whether a real sink passes the test vectors. That is no rule of the text, so the outcome tells it.
-  const open = openChecks(checks).filter((check) => !hasRun(check) && check.name !== SINK_CHECK);
+  const open = unpassedChecksByCause(checks).filter((check) => !hasRun(check) && check.name !== VECTORS_CHECK_NAME);
   return {
     headline: `${preventsCommits ? 'No composite can commit any more. ' : ''}${headlineOf(claims, departures, passes)}`,
     outcome: outcomeOf(checks, departures, breaksClaim),

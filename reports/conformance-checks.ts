@@ -14,7 +14,7 @@ import type {
 } from '../properties/results/result.ts';
 import type { CheckVerdict, CouldNotRunCause, PropertyVerdict } from '../properties/results/verdict.ts';
 import type { Check, Evidence } from './check.ts';
-import { evidenceOfCase, evidenceOfFound } from './evidence.ts';
+import { evidenceOfCase, evidenceOfRandomSchedule } from './evidence.ts';
 
 const LEVELS: readonly ConformanceLevel[] = ['MUST', 'SHOULD', 'MAY'];
 
@@ -53,7 +53,7 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
       name: clause.clause,
       verdict: clause.verdict,
       counts: isBinding(clause.level, result.level),
-      why: clauseWhy(clause, result),
+      why: explainClauseVerdict(clause, result),
       shows: clauseShows(clause, result),
     }),
   );
@@ -62,7 +62,7 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
       suite: 'cases',
       name: each.id,
       verdict: each.verdict,
-      counts: countsAt(each, result),
+      counts: caseCountsAtLevel(each, result),
       why: caseWhy(each),
       shows: caseShows(each, result),
     }),
@@ -82,7 +82,7 @@ function clauseShows({ clause, rule }: ClauseResult, result: ConformanceResult):
   const { cases } = result;
   const breaking = cases.filter(({ failed }) => failed.some((each) => each.clause === clause));
   const found = result.random?.found.find(({ breaks }) => breaks?.includes(clause));
-  if (breaking.length === 0 && found !== undefined) return [evidenceOfFound(found, result)];
+  if (breaking.length === 0 && found !== undefined) return [evidenceOfRandomSchedule(found, result)];
   return breaking.slice(0, 1).map((each) => evidenceOfCase(each, result, clause, rule));
 }
 
@@ -107,7 +107,7 @@ function randomSearchCheck(subject: string, random: RandomResult, result: Confor
     verdict: randomVerdict(random),
     counts: !onlyRepeatsCases,
     why: randomWhy(random),
-    shows: found.map((each) => evidenceOfFound(each, result)),
+    shows: found.map((each) => evidenceOfRandomSchedule(each, result)),
   });
   return onlyRepeatsCases && earlyEnd === null ? { ...check, followsFrom: first.label } : check;
 }
@@ -149,7 +149,10 @@ function asProperty({ verdict }: CheckVerdict): PropertyVerdict {
 }
 
 /** A case counts as failed only if it breaks something that is binding at this level. */
-export function countsAt({ verdict, failed, violated }: CaseResult, { clauses, level }: ConformanceResult): boolean {
+export function caseCountsAtLevel(
+  { verdict, failed, violated }: CaseResult,
+  { clauses, level }: ConformanceResult,
+): boolean {
   if (verdict.verdict !== 'failed' || violated.length > 0) return true;
   return failed.some(({ clause }) => {
     const found = clauses.find((each) => each.clause === clause);
@@ -157,7 +160,10 @@ export function countsAt({ verdict, failed, violated }: CaseResult, { clauses, l
   });
 }
 
-export function clauseWhy({ clause, verdict, cases, rule }: ClauseResult, result: ConformanceResult): string {
+export function explainClauseVerdict(
+  { clause, verdict, cases, rule }: ClauseResult,
+  result: ConformanceResult,
+): string {
   switch (verdict.verdict) {
     case 'passed':
       return rule;

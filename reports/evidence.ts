@@ -11,14 +11,14 @@ import type {
   ReplayResult,
 } from '../properties/results/result.ts';
 import type { TraceViolation } from '../properties/results/trace-result.ts';
-import { counted, grouped, oneLine } from './characters.ts';
+import { countWithNoun, formatNumber, sanitizedLine } from './characters.ts';
 import type { Evidence } from './check.ts';
-import { regressionTest } from './regression-test.ts';
+import { regressionTestCode } from './regression-test.ts';
 
 /** The evidence of a schedule in which a model violates a property. */
 export function evidenceOfFailure(failure: FailureSummary): Evidence {
   const { id, property, rule, clauses, draft, scenario, run, seen, schedule, replay, timeline } = failure;
-  const value = `${draft}, scenario ${scenario}${run === null ? '' : `, run ${grouped(run)}`}`;
+  const value = `${draft}, scenario ${scenario}${run === null ? '' : `, run ${formatNumber(run)}`}`;
   return {
     id,
     label: property,
@@ -38,19 +38,21 @@ export function evidenceOfFailure(failure: FailureSummary): Evidence {
 type OfFile = { readonly file: string; readonly options?: string | undefined };
 
 /** Writes flags as a shell reads them, for the field `options` of a result. A flag that is true has no value. */
-export function withOptions(flags: Readonly<Record<string, string | boolean | undefined>>): { options?: string } {
+export function flagsAsOptionsField(flags: Readonly<Record<string, string | boolean | undefined>>): {
+  options?: string;
+} {
   const words = Object.entries(flags).flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
-    return value === true ? `--${name}` : `--${name} ${quoted(value)}`;
+    return value === true ? `--${name}` : `--${name} ${shellQuoted(value)}`;
   });
   return words.length === 0 ? {} : { options: words.join(' ') };
 }
 
-export const commandWith = (command: string, options: string | undefined): string =>
+export const commandWithOptions = (command: string, options: string | undefined): string =>
   options === undefined ? command : `${command} ${options}`;
 
 /** The evidence of a complaint of the linter about a document. */
-export function evidenceOfFinding({ file, options }: OfFile, finding: LintFinding): Evidence {
+export function evidenceOfLintFinding({ file, options }: OfFile, finding: LintFinding): Evidence {
   const { rule, clauses, pointer, message, remedy } = finding;
   return {
     id: null,
@@ -62,7 +64,7 @@ export function evidenceOfFinding({ file, options }: OfFile, finding: LintFindin
     schedule: [],
     fix: remedy,
     file,
-    replay: commandWith(`finality lint ${quoted(file)}`, options),
+    replay: commandWithOptions(`finality lint ${shellQuoted(file)}`, options),
   };
 }
 
@@ -78,14 +80,14 @@ export function evidenceOfTrace({ file, options }: OfFile, composite: string, vi
     schedule: [],
     fix: null,
     file,
-    replay: commandWith(`finality check ${quoted(file)}`, options),
+    replay: commandWithOptions(`finality check ${shellQuoted(file)}`, options),
     ...(timeline === undefined ? {} : { timeline }),
   };
 }
 
 export function evidenceOfReplay(result: ReplayResult): Evidence {
   const { id, file = id, property, rule, clauses, draft, seen, schedule, timeline } = result;
-  const word = (text: string): string => (/^[\w:./+=@-]+$/.test(text) ? text : quoted(text));
+  const word = (text: string): string => (/^[\w:./+=@-]+$/.test(text) ? text : shellQuoted(text));
   return {
     id,
     label: property,
@@ -132,7 +134,7 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
 /** A test that was started from code has `inCode`, and is repeated by a line of code. `test effects` cannot select one case, so all of it runs. */
 function caseCommand(id: string, tested: Tested): string {
   const selection = tested.role === 'effects' ? '' : ` --case ${id}`;
-  return regressionTest(tested, { cases: [id] }) ?? `${testCommand(tested)}${selection}`;
+  return regressionTestCode(tested, { cases: [id] }) ?? `${testCommand(tested)}${selection}`;
 }
 
 /** A finding is a failure whose harm and cause a search has worked out. Its other details become labelled notes. */
@@ -149,7 +151,7 @@ function findingWithNotes(finding: NonNullable<CaseResult['finding']>): NonNulla
     return { harm, cause, notes: sides };
   }
   const more =
-    schedules < 2 ? '' : `; ${counted(schedules - 1, 'more schedule does', 'more schedules do')} the same harm`;
+    schedules < 2 ? '' : `; ${countWithNoun(schedules - 1, 'more schedule does', 'more schedules do')} the same harm`;
   const notes = [
     { label: 'Faults', text: `${faults}${flaky}${more}` },
     ...(nearestPass === undefined ? [] : [{ label: 'Passes', text: nearestPass }]),
@@ -162,7 +164,7 @@ function findingWithNotes(finding: NonNullable<CaseResult['finding']>): NonNulla
 }
 
 /** The evidence of a schedule that the random search of a test has found and shrunk. */
-export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evidence {
+export function evidenceOfRandomSchedule(found: FoundScheduleResult, tested: Tested): Evidence {
   const { id, label, rule, seen, schedule, fix, isReproduced, run } = found;
   const steps = (found.faults ?? []).map(({ at, fault }) => ({ at, fault }));
   const once = isReproduced ? '' : ', seen once and not again';
@@ -171,14 +173,14 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
     label,
     rule,
     clauses: [],
-    where: { name: 'run', value: `${run === null ? 'of the given schedule' : grouped(run)}${once}` },
+    where: { name: 'run', value: `${run === null ? 'of the given schedule' : formatNumber(run)}${once}` },
     seen,
     ...(found.case?.reasons === undefined ? {} : { reasons: found.case.reasons }),
     schedule,
     fix,
     file: null,
     replay:
-      regressionTest(tested, { schedule: { scenario: found.scenario, steps } }) ??
+      regressionTestCode(tested, { schedule: { scenario: found.scenario, steps } }) ??
       `${testCommand(tested)} --schedule .finality/failures/${id}.json`,
     ...(found.case?.timeline === undefined ? {} : { timeline: found.case.timeline }),
     ...(found.case?.messages === undefined ? {} : { messages: found.case.messages }),
@@ -202,21 +204,21 @@ export function replayCommand(id: string, tested: Tested): string {
 export function testCommand(tested: Tested): string {
   const { role, target, options, party } = tested;
   const command = isCheckOfLogFile(tested) ? 'finality check' : `finality test ${role}`;
-  const model = withOptions({ system: party?.system, as: party?.role }).options;
-  const targets = (party?.logs ?? [target]).map(quoted).join(' ');
-  return commandWith(commandWith(`${command} ${targets}`, model), options);
+  const model = flagsAsOptionsField({ system: party?.system, as: party?.role }).options;
+  const targets = (party?.logs ?? [target]).map(shellQuoted).join(' ');
+  return commandWithOptions(commandWithOptions(`${command} ${targets}`, model), options);
 }
 
 /**
  * Quoted so that a shell reads it as one word. What a report would not show as it is, such as a line break, is an escape
  * that bash, zsh and ksh read.
  */
-export function quoted(text: string): string {
+export function shellQuoted(text: string): string {
   if (/^[\w:./-]+$/.test(text)) return text;
-  if (oneLine(text) === text) return `'${text.replaceAll("'", `'\\''`)}'`;
+  if (sanitizedLine(text) === text) return `'${text.replaceAll("'", `'\\''`)}'`;
   const characters = [...text].map((each) => {
     if (each === "'" || each === '\\') return `\\${each}`;
-    return oneLine(each) === each ? each : `\\U${(each.codePointAt(0) ?? 0).toString(16).padStart(8, '0')}`;
+    return sanitizedLine(each) === each ? each : `\\U${(each.codePointAt(0) ?? 0).toString(16).padStart(8, '0')}`;
   });
   return `$'${characters.join('')}'`;
 }

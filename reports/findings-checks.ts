@@ -4,7 +4,7 @@
  */
 
 import type { FindingsResult, ReviewEvidence } from '../properties/results/findings.ts';
-import { counted } from './characters.ts';
+import { countWithNoun } from './characters.ts';
 import type { Check } from './check.ts';
 
 /**
@@ -21,7 +21,10 @@ export function findingsChecks({ findings, issues = [] }: FindingsResult): reado
   return [...readingChecks(findings), ...ofIssues.filter(({ verdict }) => verdict !== 'held')];
 }
 
-export const runCheck = (name: string, { command, run }: Pick<ReviewEvidence, 'command' | 'run'>): Check => ({
+export const counterexampleFoundCheck = (
+  name: string,
+  { command, run }: Pick<ReviewEvidence, 'command' | 'run'>,
+): Check => ({
   suite: 'properties',
   subject: 'review',
   name: `${name} has a run`,
@@ -32,7 +35,7 @@ export const runCheck = (name: string, { command, run }: Pick<ReviewEvidence, 'c
 });
 
 function evidenceChecks(name: string, evidence: ReviewEvidence): readonly Check[] {
-  const shown = runCheck(name, evidence);
+  const shown = counterexampleFoundCheck(name, evidence);
   return [shown, { ...shown, name: `${name} has a repair`, verdict: evidence.repair, why: evidence.repairCommand }];
 }
 
@@ -51,7 +54,7 @@ function readingChecks(findings: FindingsResult['findings']): readonly Check[] {
         ...common,
         name: `${ambiguity} is repaired by ${repair.change.join(', ')}`,
         verdict: repair.verdict,
-        why: `${counted(repair.states, 'state')} of ${repair.draft}`,
+        why: `${countWithNoun(repair.states, 'state')} of ${repair.draft}`,
       },
     ];
   });

@@ -10,7 +10,7 @@ type Fields = Readonly<Record<string, unknown>>;
  * Returns the value with only the fields of its schema, in their order. The value is not validated: a result that does not fit is a mistake
  * that tests must find, and no reason to lose the report of a long run.
  */
-export function inOrder(schema: z.core.$ZodType, value: unknown): unknown {
+export function inSchemaOrder(schema: z.core.$ZodType, value: unknown): unknown {
   if (value === null || value === undefined) return value;
   let order = orders.get(schema);
   if (order === undefined) {
@@ -28,19 +28,19 @@ const orders = new WeakMap<z.core.$ZodType, Order>();
 function orderOf(schema: z.core.$ZodType): Order {
   if (schema instanceof z.ZodNullable || schema instanceof z.ZodOptional) return orderOf(schema.unwrap());
   if (schema instanceof z.ZodArray)
-    return (value) => (value as readonly unknown[]).map((each) => inOrder(schema.element, each));
+    return (value) => (value as readonly unknown[]).map((each) => inSchemaOrder(schema.element, each));
   if (schema instanceof z.ZodObject) {
     const shape = Object.entries<z.core.$ZodType>(schema.shape);
     return (value) => {
       const ordered: Record<string, unknown> = {};
-      for (const [name, member] of shape) ordered[name] = inOrder(member, (value as Fields)[name]);
+      for (const [name, member] of shape) ordered[name] = inSchemaOrder(member, (value as Fields)[name]);
       return ordered;
     };
   }
   if (schema instanceof z.ZodUnion)
     return (value) => {
       const option = schema.options.find((each) => z.safeParse(each, value).success);
-      return option === undefined ? value : inOrder(option, value);
+      return option === undefined ? value : inSchemaOrder(option, value);
     };
   /** Any other value stays as it is. That includes tuples, whose contents `compare` has always printed in the order in which it built them. */
   return (value) => value;

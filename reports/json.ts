@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { CONCLUSIONS, checkSchema } from './check.ts';
 import { checksOf, conclusionOf } from './checks.ts';
-import { inOrder } from './in-order.ts';
+import { inSchemaOrder } from './in-order.ts';
 import { RESULT_SCHEMAS, type Report, type Results } from './report.ts';
 
 const RESULT_FORMAT = 'composite-finality/result';
@@ -43,5 +43,5 @@ export function resultJson<Kind extends keyof Results>(kind: Kind, result: Resul
     checks,
     ...result,
   };
-  return `${JSON.stringify(inOrder(DOCUMENT_SCHEMAS.get(kind) ?? z.never(), document), null, 2)}\n`;
+  return `${JSON.stringify(inSchemaOrder(DOCUMENT_SCHEMAS.get(kind) ?? z.never(), document), null, 2)}\n`;
 }

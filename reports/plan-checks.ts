@@ -4,13 +4,13 @@
  * violate them.
  */
 import type { MainResult, PlanSearch } from '../properties/results/main-result.ts';
-import { counted } from './characters.ts';
+import { countWithNoun } from './characters.ts';
 import type { Check } from './check.ts';
 
 /** Inverts the verdict of a search, since the check of a planted bug passes if the bug violates its property. */
 const VERDICT_ON_BUG = { violated: 'held', held: 'violated', 'not judged': 'not judged' } as const;
 
-export function planChecks(fastCheck: MainResult['fastCheck']): readonly Check[] {
+export function faultPlanChecks(fastCheck: MainResult['fastCheck']): readonly Check[] {
   if (fastCheck === undefined) return [];
   return [
     ...fastCheck.references.map((search) => checkOf(search, 'properties', 'keeps', search.verdict)),
@@ -23,7 +23,7 @@ function checkOf(search: PlanSearch, suite: Check['suite'], verb: string, verdic
   const name = `${draft} ${verb} ${properties.join(', ')} under fault plans`;
   const why =
     counterexample === null
-      ? `no violation in ${counted(plans, 'plan')}`
+      ? `no violation in ${countWithNoun(plans, 'plan')}`
       : `${counterexample.why}; \`finality sim --plan\` repeats it with ${JSON.stringify(counterexample.plan)}`;
   return { suite, subject: draft, name, required: true, verdict, why, shows: [] };
 }

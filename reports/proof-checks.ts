@@ -10,14 +10,14 @@ import { evidenceOfFailure } from './evidence.ts';
 const MOST_NAMED = 2;
 
 /** Returns the caveat for a proof of a draft with edited transitions that never ran, or undefined if there are none. */
-export function neverRanText(transitions: readonly string[] = []): string | undefined {
+export function untakenTransitionsCaveat(transitions: readonly string[] = []): string | undefined {
   if (transitions.length === 0) return undefined;
   const more = transitions.length > MOST_NAMED ? ` and ${transitions.length - MOST_NAMED} more` : '';
   return `but this says nothing about what never ran: ${transitions.slice(0, MOST_NAMED).join(', ')}${more}`;
 }
 
 export function proofChecks({ draft, subject, properties, failures, unreached }: ProofResult): readonly Check[] {
-  const scope = [subject, neverRanText(unreached) ?? []].flat().join('; ');
+  const scope = [subject, untakenTransitionsCaveat(unreached) ?? []].flat().join('; ');
   return properties.map((each): Check => {
     const own = failures.filter(({ property }) => property === each.property);
     return {

@@ -13,7 +13,7 @@ import type {
   VerificationResult,
 } from '../properties/results/result.ts';
 import type { PropertyVerdict } from '../properties/results/verdict.ts';
-import { counted, grouped } from './characters.ts';
+import { countWithNoun, formatNumber } from './characters.ts';
 
 interface Judged {
   readonly verdict: PropertyVerdict;
@@ -25,9 +25,12 @@ export function mutantVerdict(mutant: MutantResult): Judged {
   const { outcome, property, failure, runs, atMost, cleanWithoutMutation } = mutant;
   switch (outcome) {
     case 'survived':
-      return { verdict: 'violated', why: `${property} did not notice it in ${counted(runs, 'run')}` };
+      return { verdict: 'violated', why: `${property} did not notice it in ${countWithNoun(runs, 'run')}` };
     case 'not exercised':
-      return { verdict: 'not exercised', why: `the mutated rule was never put to use in ${counted(runs, 'run')}` };
+      return {
+        verdict: 'not exercised',
+        why: `the mutated rule was never put to use in ${countWithNoun(runs, 'run')}`,
+      };
     case 'killed':
       if (failure === null) return { verdict: 'not judged', why: 'caught, but no schedule was kept that shows it' };
       if (failure.property !== property) {
@@ -36,21 +39,21 @@ export function mutantVerdict(mutant: MutantResult): Judged {
       if (!(failure.steps <= atMost)) {
         return {
           verdict: 'violated',
-          why: `its schedule has ${counted(failure.steps, 'step')}, at most ${atMost} are accepted`,
+          why: `its schedule has ${countWithNoun(failure.steps, 'step')}, at most ${atMost} are accepted`,
         };
       }
       if (!cleanWithoutMutation) return { verdict: 'violated', why: 'its schedule also fails without the mutation' };
       return {
         verdict: 'held',
-        why: `caught after ${counted(runs, 'run')} by a schedule of ${counted(failure.steps, 'step')}`,
+        why: `caught after ${countWithNoun(runs, 'run')} by a schedule of ${countWithNoun(failure.steps, 'step')}`,
       };
   }
 }
 
 /** Passes if the expected check (`by`) has caught the mutation, and passes without it. `acceptedDifference` explains a miss that is known and allowed. */
-export function killVerdict(kill: KillResult, { runs, judgedBy }: MutationRowResult): Judged {
+export function expectedCatchVerdict(kill: KillResult, { runs, judgedBy }: MutationRowResult): Judged {
   const { by, outcome, cases, failure, run, cleanWithoutMutation, acceptedDifference } = kill;
-  const searched = judgedBy === 'simulator' ? ` in ${counted(runs, 'run')}` : '';
+  const searched = judgedBy === 'simulator' ? ` in ${countWithNoun(runs, 'run')}` : '';
   switch (outcome) {
     case 'survived':
       return { verdict: 'violated', why: acceptedDifference ?? `${by} did not notice it${searched}` };
@@ -63,7 +66,7 @@ export function killVerdict(kill: KillResult, { runs, judgedBy }: MutationRowRes
         const { steps } = failure;
         return {
           verdict: 'held',
-          why: `caught in run ${grouped(run ?? 0)} by a schedule of ${counted(steps, 'step')}`,
+          why: `caught in run ${formatNumber(run ?? 0)} by a schedule of ${countWithNoun(steps, 'step')}`,
         };
       }
       if (cases.length === 0) return { verdict: 'not judged', why: 'caught, but nothing was kept that shows it' };
@@ -91,17 +94,17 @@ export function replayVerdict(result: ReplayResult): Judged {
  * Explains the verdict of a simulation or a trace. `minimum` is how often the property must be exercised, and `unit` is what violations are
  * counted in, such as `run`.
  */
-export function propertyWhy(result: PropertyResult, minimum: number, unit: string): string {
+export function explainPropertyVerdict(result: PropertyResult, minimum: number, unit: string): string {
   const { verdict, violations, exercised, unjudged } = result;
   switch (verdict) {
     case 'held':
-      return `exercised ${counted(exercised, 'time')}`;
+      return `exercised ${countWithNoun(exercised, 'time')}`;
     case 'violated':
-      return `violated in ${counted(violations, unit)}`;
+      return `violated in ${countWithNoun(violations, unit)}`;
     case 'not exercised':
-      return `exercised ${counted(exercised, 'time')}, ${grouped(Math.max(1, minimum))} needed`;
+      return `exercised ${countWithNoun(exercised, 'time')}, ${formatNumber(Math.max(1, minimum))} needed`;
     case 'not judged':
-      return `what was seen in ${counted(unjudged, unit)} allows both verdicts`;
+      return `what was seen in ${countWithNoun(unjudged, unit)} allows both verdicts`;
   }
 }
 
@@ -111,7 +114,7 @@ const isAboutClosure = (id: ExploredProperty['property']): boolean => id === 'T2
  * Explains the model checker's verdict. `excuse` says why the property was not searched or is not required, and `bounded` why the search did
  * not finish.
  */
-export function exploredWhy(
+export function explainModelCheckerVerdict(
   { property, verdict, excuse }: ExploredProperty,
   { bounded, states, closure }: VerificationResult,
 ): string {
@@ -119,7 +122,7 @@ export function exploredWhy(
     case 'held':
       if (excuse !== null) return excuse;
       if (closure !== null && isAboutClosure(property)) return `on every fair way: ${closure}`;
-      return `in every schedule: ${counted(states, 'state')}`;
+      return `in every schedule: ${countWithNoun(states, 'state')}`;
     case 'violated':
       return excuse ?? 'some schedule violates it';
     case 'not exercised':

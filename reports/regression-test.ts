@@ -23,7 +23,7 @@ const fieldsOf = (object: object): string =>
  * `selection` has the options that name the failure. `inCode` has the user's other options, as values or as names of variables. Without
  * `inCode`, a command repeats the failure, and this returns undefined.
  */
-export function regressionTest(
+export function regressionTestCode(
   { role, target, inCode }: Pick<ConformanceResult, 'role' | 'target' | 'inCode'>,
   selection: object,
 ): string | undefined {

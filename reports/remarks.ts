@@ -15,10 +15,10 @@ import {
   type WarningRules,
 } from '../properties/results/remarks/index.ts';
 import type { CaseResult, ConformanceResult } from '../properties/results/result.ts';
-import { counted, grouped } from './characters.ts';
+import { countWithNoun, formatNumber } from './characters.ts';
 import type { Check } from './check.ts';
-import { countsAt } from './conformance-checks.ts';
-import { quoted } from './evidence.ts';
+import { caseCountsAtLevel } from './conformance-checks.ts';
+import { shellQuoted } from './evidence.ts';
 import type { Report } from './report.ts';
 
 /** The warnings come first. */
@@ -55,7 +55,7 @@ function remarksOfTest(result: ConformanceResult): readonly Remark[] {
 function remarksOfCase(each: CaseResult, result: ConformanceResult): readonly Remark[] {
   const { id, failed, remarks = [] } = each;
   const own = remarks.map((one) => ({ ...one, text: `${one.text} (${id})` }));
-  if (countsAt(each, result)) return own;
+  if (caseCountsAtLevel(each, result)) return own;
   const uncounted = failed.map(({ clause, saw }) => {
     const text = `${id} fails, but does not count at level ${result.level}: ${clause}: ${saw}`;
     return remark('lower-level', text, { subject: clause, rules: [clause] });
@@ -93,13 +93,13 @@ export function howToAccept(failingIds: readonly string[]): string {
   const ids = failingIds.filter(canBeAccepted);
   if (ids.length === 0) return 'This warning cannot be accepted, and "finality explain ID" says how to repair it';
   const field = `acceptWarnings: [${ids.map((id) => JSON.stringify(id)).join(', ')}]`;
-  const flags = `--accept-warnings ${ids.map(quoted).join(' ')}`;
+  const flags = `--accept-warnings ${ids.map(shellQuoted).join(' ')}`;
   const meant = ids.length === 1 ? 'this warning' : 'these warnings';
   return `Warnings fail this run, and "finality explain ID" says how to repair each. If you mean ${meant}, write ${field} into the test's options or its file, or give ${flags}`;
 }
 
 /** Returns the ids of the warnings that have a check among these. */
-export const failingIdsIn = (checks: readonly Check[]): readonly string[] =>
+export const failingWarningIdsIn = (checks: readonly Check[]): readonly string[] =>
   checks.filter(isWarningCheck).map(({ name }) => name.slice(WARNING_CHECK.length));
 
 /** `Theorem 1 has lost its proof [lost-proof:T1]`. The id lets the reader accept the warning, or look it up. */
@@ -111,7 +111,7 @@ export function warningCount(remarks: readonly Remark[]): string | undefined {
   const warnings = remarks.filter(isWarning);
   if (warnings.length === 0) return undefined;
   const accepted = warnings.filter(({ isAccepted }) => isAccepted === true).length;
-  return `${counted(warnings.length, 'warning')}${accepted === 0 ? '' : ` (${grouped(accepted)} accepted)`}`;
+  return `${countWithNoun(warnings.length, 'warning')}${accepted === 0 ? '' : ` (${formatNumber(accepted)} accepted)`}`;
 }
 
 /** Returns the gaps of a run, without those that a warning states already. */
@@ -119,5 +119,5 @@ export const gapsWithoutWarning = (gaps: readonly string[], remarks: readonly Re
   gaps.filter((gap) => !remarks.some((each) => isWarning(each) && each.text.endsWith(gap)));
 
 /** The clauses and properties that no text may list as kept, since a remark puts them in doubt. */
-export const rulesInDoubt = (remarks: readonly Remark[]): ReadonlySet<string> =>
+export const rulesNamedByRemarks = (remarks: readonly Remark[]): ReadonlySet<string> =>
   new Set(remarks.flatMap(({ rules = [] }) => rules));

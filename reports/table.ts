@@ -1,6 +1,6 @@
 /** Aligned plain-text tables. Widths are counted in code units, because the texts are ours and almost all ASCII. */
-import { oneLine } from './characters.ts';
-import { type Paint, PLAIN } from './paint.ts';
+import { sanitizedLine } from './characters.ts';
+import { NO_COLOURS, type TextColours } from './colours.ts';
 
 export interface Column {
   readonly title: string;
@@ -15,7 +15,11 @@ const GAP = '  ';
 const MAX_WIDTH = 90;
 
 /** A header line and one line per row, without trailing blanks. */
-export function table(columns: readonly Column[], rows: readonly (readonly Cell[])[], colours: Paint): readonly string[] {
+export function table(
+  columns: readonly Column[],
+  rows: readonly (readonly Cell[])[],
+  colours: TextColours,
+): readonly string[] {
   const header = columns.map(({ title }): Cell => ({ text: title, brush: colours.bold }));
   const lines = [header, ...rows].map((row) => columns.map((_, index) => fitted(row[index] ?? '')));
   const widths = columns.map((_, index) =>
@@ -39,11 +43,11 @@ export function table(columns: readonly Column[], rows: readonly (readonly Cell[
 /** A table of texts without colours. */
 export function tableText(headings: readonly string[], rows: readonly (readonly string[])[]): string {
   const columns = headings.map((title) => ({ title }));
-  return table(columns, rows, PLAIN).join('\n');
+  return table(columns, rows, NO_COLOURS).join('\n');
 }
 
 /** Puts the text of a cell on one line, and gives a plain cell a colour function (`brush`) that changes nothing. */
 function fitted(cell: Cell): { readonly text: string; readonly brush: (text: string) => string } {
-  const text = oneLine(typeof cell === 'string' ? cell : cell.text).trimEnd();
+  const text = sanitizedLine(typeof cell === 'string' ? cell : cell.text).trimEnd();
   return { text, brush: typeof cell === 'string' ? (same) => same : cell.brush };
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { normalize } from 'node:path';
-import { fileBehind, systemReason } from './files.ts';
+import { fileErrorText, regularFileBehindLinks } from './files.ts';
 import { badInput } from './input-error.ts';
 
 export const OUR_JUNIT = /^(<\?xml[^>]*>\s*)?<testsuites name="composite-finality/;
@@ -36,7 +36,7 @@ const KINDS = {
 /** The file behind `path`, if it is of one of these kinds. A file that cannot be read is not known to be ours. */
 function ourFileAt(path: string, kinds: readonly RegExp[]): string | undefined {
   try {
-    const file = fileBehind(path);
+    const file = regularFileBehindLinks(path);
     const text = file !== undefined && existsSync(file) ? readFileSync(file, 'utf8') : '';
     return kinds.some((kind) => kind.test(text)) ? file : undefined;
   } catch {
@@ -50,7 +50,7 @@ function removeOurs(path: string, kinds: readonly RegExp[]): void {
     if (file !== undefined) rmSync(file, { force: true });
   } catch (error) {
     throw badInput(
-      `${path} has the result of an earlier run, and cannot be removed: ${systemReason(error)}`,
+      `${path} has the result of an earlier run, and cannot be removed: ${fileErrorText(error)}`,
       'Remove it, or name another file.',
     );
   }

@@ -25,7 +25,7 @@ import { LIMITS, type Parsed, parsed, refused } from '../model/input.ts';
 /** The path that stands for standard input. */
 export const STDIN = '-';
 
-export const shownName = (path: string): string => (path === STDIN ? 'standard input' : path);
+export const pathForMessage = (path: string): string => (path === STDIN ? 'standard input' : path);
 
 /** Whether the value of an option is a document's file, as opposed to a name. */
 export const isDocumentName = (text: string): boolean => text === STDIN || /\.(?:jsonc?|ya?ml|gz)$/i.test(text);
@@ -46,7 +46,7 @@ export function readBytes(path: string, limit: number = LIMITS.documentBytes): P
     if (path === STDIN || !stat.isFile()) readOnce.set(path, bytes);
     return bytes;
   } catch (error) {
-    return refused('', systemReason(error), 'check the path and its permissions');
+    return refused('', fileErrorText(error), 'check the path and its permissions');
   } finally {
     if (descriptor !== undefined && path !== STDIN) closeSync(descriptor);
   }
@@ -123,22 +123,22 @@ const DESCRIPTOR = /^\/(dev\/(stdout$|stderr$|fd\/)|proc\/)/;
  * The regular file that `path` stands for, behind all symbolic links. It need not exist. The result is undefined for a
  * device, a pipe, a descriptor or a folder. It throws for a loop of links.
  */
-export function fileBehind(path: string): string | undefined {
+export function regularFileBehindLinks(path: string): string | undefined {
   if (DESCRIPTOR.test(resolve(path)) || statSync(path, { throwIfNoEntry: false })?.isFile() === false) return undefined;
   const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-  return isLink ? fileBehind(resolve(realpathSync(dirname(path)), readlinkSync(path))) : path;
+  return isLink ? regularFileBehindLinks(resolve(realpathSync(dirname(path)), readlinkSync(path))) : path;
 }
 
 /** Writes beside the file and renames, so that the file is whole or unchanged. Its mode, and a link to it, stay. */
-export function writeWhole(path: string, text: string): Parsed<string> {
+export function writeAtomically(path: string, text: string): Parsed<string> {
   try {
     makeFolder(dirname(path));
-    const file = fileBehind(path);
+    const file = regularFileBehindLinks(path);
     if (file === undefined) writeFileSync(path, text);
     else replaceFile(file, text);
     return parsed(path);
   } catch (error) {
-    return refused('', `cannot write ${path}: ${systemReason(error)}`, 'choose a place that can be written');
+    return refused('', `cannot write ${path}: ${fileErrorText(error)}`, 'choose a place that can be written');
   }
 }
 
@@ -152,25 +152,25 @@ function replaceFile(file: string, text: string): void {
     if (mode !== undefined && statSync(temporary).mode !== mode) chmodSync(temporary, mode);
     renameSync(temporary, file);
   } catch (error) {
-    discard(temporary);
+    removeIgnoringErrors(temporary);
     throw error;
   }
 }
 
 /** Makes a file that does not exist, with this text, and returns its open descriptor. If it throws, it leaves no file. */
-export function beginFile(path: string, text: string | Uint8Array): number {
+export function createNewFile(path: string, text: string | Uint8Array): number {
   const descriptor = openSync(path, 'wx');
   try {
     writeFileSync(descriptor, text);
     return descriptor;
   } catch (error) {
     closeSync(descriptor);
-    discard(path);
+    removeIgnoringErrors(path);
     throw error;
   }
 }
 
-export function discard(path: string): void {
+export function removeIgnoringErrors(path: string): void {
   try {
     rmSync(path, { force: true });
   } catch {
@@ -178,21 +178,21 @@ export function discard(path: string): void {
   }
 }
 
-export const FAILURES = join('.finality', 'failures');
+export const FAILURES_FOLDER = join('.finality', 'failures');
 
 export function failurePath(id: string): string {
-  return join(FAILURES, `${id}.json`);
+  return join(FAILURES_FOLDER, `${id}.json`);
 }
 
 export function logPath(id: string): string {
-  return join(FAILURES, `${id}.log`);
+  return join(FAILURES_FOLDER, `${id}.log`);
 }
 
 export function tracePath(id: string): string {
-  return join(FAILURES, `${id}.trace.ndjson`);
+  return join(FAILURES_FOLDER, `${id}.trace.ndjson`);
 }
 
-export function systemReason(error: unknown): string {
+export function fileErrorText(error: unknown): string {
   const code = (error as { readonly code?: unknown }).code;
   switch (code) {
     case 'ENOENT':
@@ -213,7 +213,7 @@ export function systemReason(error: unknown): string {
 }
 
 /** Returns the names in a folder, or none if the folder is missing or unreadable. */
-export function namesIn(folder: string): readonly string[] {
+export function entriesOfFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch {

@@ -3,7 +3,7 @@
  * the place, a `reason` and a `remedy`.
  */
 import type { InputProblem, Parsed } from '../model/input.ts';
-import { oneLine } from '../reports/characters.ts';
+import { sanitizedLine } from '../reports/characters.ts';
 import { EXIT, type ExitCode } from './exit.ts';
 
 const MAX_SHOWN = 20;
@@ -43,5 +43,5 @@ export function problemsText(source: string, problems: readonly InputProblem[]):
     return [place === '' ? reason : `${place}: ${reason}`, ...(remedy === '' ? [] : [`  ${remedy}`])];
   });
   if (problems.length > MAX_SHOWN) lines.push(`${source}: ${problems.length - MAX_SHOWN} more problems`);
-  return lines.map(oneLine).join('\n');
+  return lines.map(sanitizedLine).join('\n');
 }

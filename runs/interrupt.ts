@@ -6,7 +6,7 @@ export function interruptedBy(signal: NodeJS.Signals): void {
 }
 
 /** True after Ctrl-C. Another signal may be the timeout of a CI job, and then the target may be what hangs. */
-export const isStoppedByHand = (): boolean => firstSignal === 'SIGINT';
+export const wasInterruptedByCtrlC = (): boolean => firstSignal === 'SIGINT';
 
 /** After any signal but Ctrl-C, the process has only seconds left. */
-export const isBeingTerminated = (): boolean => firstSignal !== undefined && !isStoppedByHand();
+export const isBeingTerminated = (): boolean => firstSignal !== undefined && !wasInterruptedByCtrlC();

@@ -6,7 +6,7 @@ import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type * as Esbuild from 'esbuild';
-import { builtFile, IS_SOURCE, packaged } from '../conformance/io/package-files.ts';
+import { builtFile, IS_SOURCE, pathInPackage } from '../conformance/io/package-files.ts';
 import type { PageAssets } from '../reports/index.ts';
 
 export function pageAssets(): PageAssets {
@@ -21,8 +21,8 @@ const built = (): Texts => [read(builtFile('page/main.js')), read(builtFile('pag
 function bundled(): Texts {
   /** A development dependency, which the package does not have. */
   const { buildSync }: typeof Esbuild = createRequire(import.meta.url)('esbuild');
-  const options: Esbuild.BuildOptions = JSON.parse(read(packaged('reports/html/browser/bundle.json')));
-  const { outputFiles = [] } = buildSync({ ...options, write: false, absWorkingDir: packaged('') });
+  const options: Esbuild.BuildOptions = JSON.parse(read(pathInPackage('reports/html/browser/bundle.json')));
+  const { outputFiles = [] } = buildSync({ ...options, write: false, absWorkingDir: pathInPackage('') });
   const textOf = (ending: string) => outputFiles.find((file) => file.path.endsWith(ending))?.text ?? '';
   return [textOf('.js'), textOf('.css')];
 }

@@ -1,6 +1,6 @@
 /** Collects the secrets of one run, whatever its role: from its target, its options, its file and the environment. */
 import { isObject } from '../conformance/io/values.ts';
-import { type Conceal, concealing, type Variable } from './secrets.ts';
+import { createSecretHider, type SecretHider, type Variable } from './secrets.ts';
 
 export interface SecretSources {
   /** Targets, commands and URLs of the command line or of the options. */
@@ -42,7 +42,7 @@ function variablesIn([name, value]: Field): readonly Variable[] {
   return name === 'password' || name === 'secret' ? [[name, value]] : [];
 }
 
-export function concealingRun({ given = [], headers = [], described }: SecretSources): Conceal {
+export function secretHiderForRun({ given = [], headers = [], described }: SecretSources): SecretHider {
   const fields = fieldsIn(described);
   const commands = fields.flatMap(([name, value]) =>
     COMMAND_FIELD.test(name) && typeof value === 'string' ? value : [],
@@ -51,5 +51,10 @@ export function concealingRun({ given = [], headers = [], described }: SecretSou
     .flatMap(([name, value]) => (name === 'headers' ? pairsIn(value) : []))
     .filter(([name]) => CREDENTIAL_HEADER.test(name))
     .map((header) => header.join(': '));
-  return concealing([...given, ...commands], process.env, [...headers, ...headersOfFile], fields.flatMap(variablesIn));
+  return createSecretHider(
+    [...given, ...commands],
+    process.env,
+    [...headers, ...headersOfFile],
+    fields.flatMap(variablesIn),
+  );
 }

@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { announceTag, startJanitorOfAll } from '../conformance/io/launch/janitor.ts';
 import { killLeftoverProcesses, START_LISTENERS } from '../conformance/io/launch/process.ts';
-import type { Tag } from '../conformance/io/launch/tree.ts';
+import type { ProcessTag } from '../conformance/io/launch/tree.ts';
 import { removeUnlessMounted } from '../conformance/io/mounts.ts';
 import { realProcess } from '../conformance/io/real-process.ts';
-import { systemReason } from './files.ts';
+import { fileErrorText } from './files.ts';
 import { badInput } from './input-error.ts';
 import { notice } from './notices.ts';
 
@@ -35,12 +35,12 @@ function made(): string {
     return mkdtempSync(prefix);
   } catch (error) {
     throw badInput(
-      `no folder can be made in ${tmpdir()}: ${systemReason(error)}; set TMPDIR to a place where this user may write`,
+      `no folder can be made in ${tmpdir()}: ${fileErrorText(error)}; set TMPDIR to a place where this user may write`,
     );
   }
 }
 
-export class Scratch {
+export class TemporaryRunFolder {
   private readonly path = made();
 
   constructor() {
@@ -55,7 +55,7 @@ export class Scratch {
   }
 
   // Records the tag by which the janitor finds the processes of a target that has just been started.
-  private readonly tellJanitor = (dataDir: string, tag: Tag): void => {
+  private readonly tellJanitor = (dataDir: string, tag: ProcessTag): void => {
     if (!dataDir.startsWith(this.path)) return;
     const processesFolder = join(this.path, 'processes');
     mkdirSync(processesFolder, { recursive: true });

@@ -2,8 +2,14 @@
  * Hides passwords, tokens and header values in the name of a target, in its commands and in its answers. Records and
  * reports are kept as artifacts and shown on pages of a CI system, which hides secrets only in its own log.
  */
-import { decoded } from '../model/lenient.ts';
-import { HEADER_OPTION, HIDDEN, patternOf, SHORT, secretsOfHeader } from '../model/secret-forms.ts';
+import { decodeUrlPart } from '../model/lenient.ts';
+import {
+  HEADER_OPTION,
+  patternOfSecret,
+  SECRET_MASK,
+  SHORT_SECRET_LENGTH,
+  secretsOfHeader,
+} from '../model/secret-forms.ts';
 
 /** `PWD` is the working directory, and `pass` a verdict: only with something before them are they passwords. */
 const NAME =
@@ -99,7 +105,7 @@ const LONGEST_WORD = 15;
 
 export type Variable = readonly [name: string, value: string | undefined];
 
-export interface Conceal {
+export interface SecretHider {
   /** Hides the secrets in every string of a value, such as a result. */
   <Value>(value: Value): Value;
   /** A target or command that was given. Short secrets are hidden by their place only, so that the rest can be run again. */
@@ -109,21 +115,21 @@ export interface Conceal {
 }
 
 /** Turns a header into `Name: ***`. The scheme of an `Authorization` stays. A line that is no header is hidden completely. */
-export const withoutValue = (header: string): string =>
-  `${/^(?:authorization:\s*(?:basic|bearer|digest|token) +|[\w-]+:\s*)/i.exec(header)?.[0] ?? ''}${HIDDEN}`;
+export const headerWithHiddenValue = (header: string): string =>
+  `${/^(?:authorization:\s*(?:basic|bearer|digest|token) +|[\w-]+:\s*)/i.exec(header)?.[0] ?? ''}${SECRET_MASK}`;
 
 /**
  * Hides what looks like a secret, and every value that `given` (targets and commands), `headers` or the environment say
  * is one, wherever and however encoded it appears. `declared`: the variables that a file hands to its program. Their
  * values also count if they only look random. `logged`: all values that the texts can quote, if those are known.
  */
-export function concealing(
+export function createSecretHider(
   given: string | readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
   headers: readonly string[] = [],
   declared: readonly Variable[] = [],
   logged?: LoggedValues,
-): Conceal {
+): SecretHider {
   const texts = [given, declared.map(([, value = '']) => value)].flat();
   const assigned = texts.flatMap((text) =>
     [...text.matchAll(ASSIGNMENT)].map(([, name = '', ...values]): Variable => [name, values.join('')]),
@@ -140,20 +146,22 @@ export function concealing(
   /** In `curl -u $MERCHANT:`, the secret is the value of that variable, whatever its name. */
   const variables = { ...environment, ...Object.fromEntries([...assigned, ...declared]) };
   const referenced = found.flatMap((each) => variables[REFERENCE.exec(each)?.[1] ?? ''] ?? []);
-  const secrets = [...new Set([...found, ...referenced, ...ofVariables].flatMap((each) => [each, decoded(each)]))]
-    .filter((each) => each.trim() !== '' && each !== HIDDEN)
+  const secrets = [...new Set([...found, ...referenced, ...ofVariables].flatMap((each) => [each, decodeUrlPart(each)]))]
+    .filter((each) => each.trim() !== '' && each !== SECRET_MASK)
     .sort((a, b) => b.length - a.length);
-  const [all, long] = [secrets, secrets.filter(({ length }) => length >= SHORT)].map((each) => each.map(patternOf));
+  const [all, long] = [secrets, secrets.filter(({ length }) => length >= SHORT_SECRET_LENGTH)].map((each) =>
+    each.map(patternOfSecret),
+  );
   const byValue = (text: string, patterns: readonly RegExp[] = []): string =>
     patterns.reduce(
-      (now, pattern) => now.replace(pattern, HIDDEN),
-      logins.reduce((now, { password }) => now.replaceAll(`:${password}@`, `:${HIDDEN}@`), text),
+      (now, pattern) => now.replace(pattern, SECRET_MASK),
+      logins.reduce((now, { password }) => now.replaceAll(`:${password}@`, `:${SECRET_MASK}@`), text),
     );
   const byShape = (text: string): string => withoutMatches(text, PATTERNS, logged);
   return Object.assign(
     inEveryText((text) => byShape(byValue(text, all))),
     {
-      command: (text: string) => byShape(byValue(text.replace(HEADER_OPTION, withoutValue), long)),
+      command: (text: string) => byShape(byValue(text.replace(HEADER_OPTION, headerWithHiddenValue), long)),
       quoted: (text: string) => byValue(text, all),
     },
   );
@@ -163,14 +171,14 @@ export function concealing(
  * For a trace or a journal, which consists of names, such as `reset-password:17` for a saga or `issue-token` for a step. An
  * operator has to read and use those. So only what is a secret by its own form is hidden, and no plain word.
  */
-export function concealingBesideNames(environment: NodeJS.ProcessEnv): <Value>(value: Value) => Value {
+export function secretHiderThatKeepsNames(environment: NodeJS.ProcessEnv): <Value>(value: Value) => Value {
   const isPlainWord = (text: string): boolean => /^[a-z _-]*$/i.test(text) && text.length <= LONGEST_WORD;
   const secrets = Object.entries(environment)
     .flatMap(secretsOfVariable)
-    .filter((secret) => secret.length >= SHORT && !isPlainWord(secret))
+    .filter((secret) => secret.length >= SHORT_SECRET_LENGTH && !isPlainWord(secret))
     .sort((a, b) => b.length - a.length)
-    .map(patternOf);
-  const byValue = (text: string): string => secrets.reduce((now, pattern) => now.replace(pattern, HIDDEN), text);
+    .map(patternOfSecret);
+  const byValue = (text: string): string => secrets.reduce((now, pattern) => now.replace(pattern, SECRET_MASK), text);
   return inEveryText((text) => withoutMatches(byValue(text), [...LOGINS_IN_URLS, BEARER_TOKEN, ...KNOWN_FORMS]));
 }
 
@@ -206,7 +214,7 @@ function withoutMatches(text: string, patterns: readonly RegExp[], logged?: Logg
   const without = (part: string, pattern: RegExp): string =>
     part.replace(pattern, (whole, kept: string) => {
       const isOwnWord = pattern === NAMED_VALUE && logged?.has(whole.slice(kept.length)) === false;
-      return isOwnWord ? whole : `${kept}${HIDDEN}`;
+      return isOwnWord ? whole : `${kept}${SECRET_MASK}`;
     });
   const hidden = (part: string): string => patterns.reduce(without, part);
   const lines = hidden(text).split(ESCAPED_SPACE);
@@ -228,14 +236,14 @@ const isOwn = (key: string, value: string): boolean =>
   key !== 'id' || /^(?:[a-z\d]+|[A-Z\d]+)(?:-[a-zA-Z\d]+)*$/.test(value);
 
 /** For messages about a command line that could not be parsed. */
-export function concealingArguments(words: readonly string[], environment: NodeJS.ProcessEnv): Conceal {
+export function secretHiderForArguments(words: readonly string[], environment: NodeJS.ProcessEnv): SecretHider {
   let option = '';
   const headers = words.flatMap((word) => {
     if (word.startsWith('-')) option = word;
     if (!/^(--head|-H)/.test(option)) return [];
     return word.startsWith('-') ? (/=(.*)/s.exec(word)?.[1] ?? []) : word;
   });
-  return concealing(words, environment, headers);
+  return createSecretHider(words, environment, headers);
 }
 
 interface Login {
@@ -262,7 +270,7 @@ function loginsIn(text: string): readonly Login[] {
 /** A client sends a login as the base64 of Basic authentication. */
 const secretsOfLogin = ({ user, password }: Login): readonly string[] => [
   password,
-  btoaOf(`${decoded(user)}:${decoded(password)}`),
+  btoaOf(`${decodeUrlPart(user)}:${decodeUrlPart(password)}`),
 ];
 
 /** What the patterns would hide, as it may stand alone in an error message. Logins are found by `loginsIn`. */
@@ -293,17 +301,17 @@ function secretsOfConnectionString(text: string): readonly string[] {
 
 function isSecret(name: string, value: string): boolean {
   /** A short value, such as `1`, is more likely a switch than a secret, unless it is a password. */
-  if (SECRET_NAME.test(name)) return value.length >= (/pass|pwd/i.test(name) ? 3 : SHORT);
+  if (SECRET_NAME.test(name)) return value.length >= (/pass|pwd/i.test(name) ? 3 : SHORT_SECRET_LENGTH);
   const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.-]/g, '_').toLowerCase();
   /** Such a name may also be that of a setting, whose value is a plain word, a number or a path. */
-  const isSetting = value.length < SHORT || /^(?:[a-z]{1,11}|\d{1,7}|[.~]?\/[\w./-]*\.\w+)$/.test(value);
+  const isSetting = value.length < SHORT_SECRET_LENGTH || /^(?:[a-z]{1,11}|\d{1,7}|[.~]?\/[\w./-]*\.\w+)$/.test(value);
   return SECRET_WORD.test(words) && !ABOUT_A_SECRET.test(words) && !isSetting;
 }
 
 /** The value; each long line or item of it; and its base64, also as the user of Basic authentication. */
 function formsOf(value: string): readonly string[] {
   const parts = value.split(/[\s,"]+|\\n/).filter((part) => part.length >= 16 && !part.includes('://'));
-  return [value, ...parts, ...(value.length < SHORT ? [] : [btoaOf(value), btoaOf(`${value}:`)])];
+  return [value, ...parts, ...(value.length < SHORT_SECRET_LENGTH ? [] : [btoaOf(value), btoaOf(`${value}:`)])];
 }
 
 const btoaOf = (text: string): string => Buffer.from(text).toString('base64').replace(/=+$/, '');

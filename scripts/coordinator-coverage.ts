@@ -13,7 +13,7 @@ const OF_THE_LOG = 'it is about the log, which the harness plays';
 const NO_SUCH_JOIN = 'the contract gives QUORUM and BEST_EFFORT only to be refused (CEF-JOIN-06)';
 const WHATEVER_IT_DOES = 'sinks and log keep it whatever the coordinator does';
 
-export const AT_A_COORDINATOR: Readonly<Record<string, ClauseCatch | string>> = {
+export const COORDINATOR_CLAUSE_CATCHES: Readonly<Record<string, ClauseCatch | string>> = {
   'CEF-COO-01': NO_DUTY,
   'CEF-COO-02': ['effectuatedAtCommit', 'composite-closes', 'CEF-COO-12'],
   'CEF-COO-03': ['tellsBeforeCas', 'composite-closes'],
@@ -96,7 +96,7 @@ export const AT_A_COORDINATOR: Readonly<Record<string, ClauseCatch | string>> = 
 };
 
 export function coordinatorSection(): readonly string[] {
-  const rows = Object.entries(AT_A_COORDINATOR);
+  const rows = Object.entries(COORDINATOR_CLAUSE_CATCHES);
   const reasons = new Set(rows.flatMap(([, row]) => (typeof row === 'string' ? [row] : [])));
   const clausesWith = (reason: string) => rows.flatMap(([id, row]) => (row === reason ? [id] : []));
   return [

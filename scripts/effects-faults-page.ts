@@ -2,11 +2,11 @@
  * Renders `docs/generated/effects-faults.md`; `npm run generate -- pages` writes it. Each table comes from the comments on the entries of a constant in
  * `FAULTS`. page-tables.ts reads a selection: `only` and `without` filter the names, and ` + ` joins two sources.
  */
-import { tableOf } from './page-tables.ts';
+import { tableFromSources } from './page-tables.ts';
 
 const FAULTS = 'conformance/harness/search/faults.ts';
 
-const faults = (selection: string): Promise<string> => tableOf('faults', `${FAULTS}#${selection}`);
+const faults = (selection: string): Promise<string> => tableFromSources('faults', `${FAULTS}#${selection}`);
 
 export const effectsFaultsPage = async (): Promise<string> => `# The faults of \`test effects\`
 

@@ -2,7 +2,7 @@
  * Renders `docs/generated/effects-fields.md`, with every field of an effects file. The tables come from the descriptions in docs/effects.schema.json, which
  * `npm run generate -- pages` therefore writes before this page.
  */
-import { tableOf } from './page-tables.ts';
+import { tableFromSources } from './page-tables.ts';
 
 const SERVICE = '/properties/services/additionalProperties/anyOf';
 const ROUTES = '/properties/effects/additionalProperties/properties';
@@ -12,7 +12,7 @@ const REQUEST = 'call tool body with form graphql headers';
 const MATCHERS = 'unknown pending failed done';
 
 /** `place` is a pointer into the schema, which may end in `only` or `without` and some names. */
-const fieldsAt = (place: string): Promise<string> => tableOf('fields', `docs/effects.schema.json#${place}`);
+const fieldsAt = (place: string): Promise<string> => tableFromSources('fields', `docs/effects.schema.json#${place}`);
 
 export const effectsFieldsPage = async (): Promise<string> => `# The fields of an effects file
 

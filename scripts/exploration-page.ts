@@ -16,12 +16,12 @@ import { UNSAFE_READINGS } from '../runs/authors/findings/unsafe-readings.ts';
 import { FAULT_FREE, namedBounds } from '../sims/systems/composite/model-checked/bounds.ts';
 import { EXPLORED_MUTANTS, type ExploredMutant } from '../sims/systems/composite/model-checked/mutants.ts';
 import { isStepProperty } from '../sims/systems/composite/model-checked/observer.ts';
-import { EXPLORED_DIFFERENCES, SIMULATOR_HAS_MORE } from './explored-differences.ts';
+import { EXPLORED_DIFFERENCES, SHORTER_IN_SIMULATOR } from './explored-differences.ts';
 
 const BY_STEP: readonly string[] = PROPERTIES.filter(isStepProperty).map(({ id }) => id);
 
 export function explorationPage(): string {
-  const longer = EXPLORED_DIFFERENCES.filter(({ played }) => played !== undefined).length;
+  const longer = EXPLORED_DIFFERENCES.filter(({ registryReplay: played }) => played !== undefined).length;
   return `${[
     '# Every schedule: how short a violation can be',
     '',
@@ -91,7 +91,7 @@ function violatedProperties({ id, liveness }: ExploredMutant): readonly string[]
   return [...falls, ...(liveness === true ? ['T2 *open*'] : [])];
 }
 
-const hasMore = () => SIMULATOR_HAS_MORE.map(({ id, by, what }) => `${id}, ${by} (${what})`).join('; ');
+const hasMore = () => SHORTER_IN_SIMULATOR.map(({ id, by, what }) => `${id}, ${by} (${what})`).join('; ');
 
 function defectRow({ ambiguity, draft, bounds, falls, registry, repaired }: (typeof UNSAFE_READINGS)[number]): string {
   const wrong = namedBounds({ ...FAULT_FREE, ...bounds })
@@ -109,7 +109,14 @@ function defectRow({ ambiguity, draft, bounds, falls, registry, repaired }: (typ
   return `| ${cells.join(' | ')} |`;
 }
 
-function difference({ id, by, steps, clause, reason, played }: (typeof EXPLORED_DIFFERENCES)[number]): string {
+function difference({
+  id,
+  by,
+  steps,
+  clause,
+  reason,
+  registryReplay: played,
+}: (typeof EXPLORED_DIFFERENCES)[number]): string {
   const theirs = EXPECTED_VERDICTS.find((each) => each.id === id)?.caughtBy.find((each) => each.by === by)?.steps;
   const refused =
     played === undefined

@@ -25,7 +25,7 @@ export interface ExploredDifference {
   readonly steps: number;
   readonly clause: ClauseId;
   readonly reason: string;
-  readonly played?: { readonly schedule: readonly RegistryStep[]; readonly refusedAt: number | null };
+  readonly registryReplay?: { readonly schedule: readonly RegistryStep[]; readonly refusedAt: number | null };
 }
 
 const prepares = (child: number): RegistryStep => ({ party: `child ${child}`, type: 'prepared' });
@@ -55,7 +55,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 7,
     clause: 'CEF-COO-05',
     reason: 'the registry leaves out that the coordinator hears the two votes before it writes COMMIT',
-    played: { schedule: [prepares(1), prepares(2), prepares(3), writes('COMMIT')], refusedAt: 4 },
+    registryReplay: { schedule: [prepares(1), prepares(2), prepares(3), writes('COMMIT')], refusedAt: 4 },
   },
   {
     id: 'M-09',
@@ -63,7 +63,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 8,
     clause: 'CEF-PRE-08',
     reason: 'a child that is down shows nothing, so the loss is seen when it restarts, one step after the crash',
-    played: { schedule: [...committed, posts(1), { party: 'child 2', type: 'crashed' }], refusedAt: null },
+    registryReplay: { schedule: [...committed, posts(1), { party: 'child 2', type: 'crashed' }], refusedAt: null },
   },
   {
     id: 'M-10',
@@ -71,7 +71,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 7,
     clause: 'CEF-PRE-06',
     reason: 'the missing reservation is seen when the child says that it cannot post',
-    played: { schedule: [...committed, posts(1)], refusedAt: null },
+    registryReplay: { schedule: [...committed, posts(1)], refusedAt: null },
   },
   {
     id: 'M-14',
@@ -80,7 +80,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     clause: 'CEF-TIM-01',
     reason:
       'a mutated child asks the log only when it is told something, so COMMIT must be sent to the child that posts',
-    played: { schedule: [...committed, { party: 'child 1', type: 'dropped' }, posts(2)], refusedAt: 7 },
+    registryReplay: { schedule: [...committed, { party: 'child 1', type: 'dropped' }, posts(2)], refusedAt: 7 },
   },
   {
     id: 'M-14',
@@ -95,7 +95,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 7,
     clause: 'CEF-COO-16',
     reason: WITH_RECEIPT,
-    played: { schedule: [prepares(1), prepares(2), writes('ABORT')], refusedAt: 3 },
+    registryReplay: { schedule: [prepares(1), prepares(2), writes('ABORT')], refusedAt: 3 },
   },
   {
     id: 'M-32',
@@ -103,7 +103,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 8,
     clause: 'CEF-COO-05',
     reason: 'an honest second coordinator writes COMMIT only once it has every vote',
-    played: { schedule: [prepares(1), prepares(2), writes('COMMIT', 'coordinator-2')], refusedAt: 3 },
+    registryReplay: { schedule: [prepares(1), prepares(2), writes('COMMIT', 'coordinator-2')], refusedAt: 3 },
   },
   {
     id: 'M-39',
@@ -132,7 +132,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 9,
     clause: 'CEF-COO-16',
     reason: `${WITH_RECEIPT}; the false receipt is EFFECTUATED with an empty log`,
-    played: { schedule: [writes('ABORT')], refusedAt: 1 },
+    registryReplay: { schedule: [writes('ABORT')], refusedAt: 1 },
   },
   {
     id: 'M-43',
@@ -140,7 +140,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 9,
     clause: 'CEF-COO-16',
     reason: `${WITH_RECEIPT}; the false receipt is EFFECTUATED with an empty log`,
-    played: { schedule: [writes('ABORT')], refusedAt: 1 },
+    registryReplay: { schedule: [writes('ABORT')], refusedAt: 1 },
   },
   {
     id: 'M-43',
@@ -148,7 +148,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 5,
     clause: 'CEF-COO-16',
     reason: WITH_RECEIPT,
-    played: { schedule: [prepares(1), writes('ABORT')], refusedAt: 2 },
+    registryReplay: { schedule: [prepares(1), writes('ABORT')], refusedAt: 2 },
   },
   {
     id: 'M-44',
@@ -205,7 +205,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
     steps: 6,
     clause: 'CEF-COO-05',
     reason: 'the mutant ignores votes only after they have arrived: COMMIT waits until every child has answered',
-    played: {
+    registryReplay: {
       schedule: [prepares(1), { party: 'child 2', type: 'rejected' }, votes(1), writes('COMMIT')],
       refusedAt: 4,
     },
@@ -253,7 +253,7 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
  * For these mutations the simulator finds a shorter schedule, because its scenarios have faults that the model checker's bounds leave out. `more` is what the
  * model checker needs in addition to find it too.
  */
-export const SIMULATOR_HAS_MORE: readonly {
+export const SHORTER_IN_SIMULATOR: readonly {
   readonly id: `M-${string}`;
   readonly by: string;
   readonly more: Pick<ExploredMutant, 'children'> & { readonly bounds?: Partial<CompositeBounds> };

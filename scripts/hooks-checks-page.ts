@@ -2,7 +2,7 @@
  * Renders `docs/generated/hooks-checks.md`: the bugs that the suite for hooks catches, and the faults that it injects in a store. `tableFromSources`
  * (page-tables.ts) makes a table of the named source. `npm run generate -- pages` writes the page.
  */
-import { tableOf } from './page-tables.ts';
+import { tableFromSources } from './page-tables.ts';
 
 export async function hooksChecksPage(): Promise<string> {
   return `# What the suite for hooks catches
@@ -11,7 +11,7 @@ One model-written wallet has each of these bugs in turn, with its money in ten p
 rate of detection. A cell names a case that fails, without the prefix \`hooks-\`, or says why the bug cannot exist there.
 \`test/conformance/hooks/one-verdict/README.md\` in the repository has the options of each column.
 
-${await tableOf('bugs', 'test/conformance/hooks/one-verdict/table.json')}
+${await tableFromSources('bugs', 'test/conformance/hooks/one-verdict/table.json')}
 
 - **(module):** the bug shows only if the hooks are given as \`hooks:module:FILE\`. A function is enough in the other cells.
 - **not tested:** the bug passes, and the report names the gap under \`Not tested\`.
@@ -20,6 +20,6 @@ ${await tableOf('bugs', 'test/conformance/hooks/one-verdict/table.json')}
 
 A saved schedule has these names for what happens at [a pause point](../reference/hooks-suite.md#pause-points-and-interruptions).
 
-${await tableOf('interruptions', 'conformance/hooks/interruptions/table.ts#FAULTS_IN_STORES')}
+${await tableFromSources('interruptions', 'conformance/hooks/interruptions/table.ts#FAULTS_IN_STORES')}
 `;
 }

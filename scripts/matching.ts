@@ -2,7 +2,7 @@
  * Selects test programs for the scripts in generate/, by a regular expression on `BATCH/NAME`, where a batch is a folder of programs. It throws if nothing
  * matches, since the pattern is then probably misspelt.
  */
-export function matching<Program extends { readonly batch: string; readonly name: string }>(
+export function programsMatching<Program extends { readonly batch: string; readonly name: string }>(
   programs: readonly Program[],
   pattern: string,
 ): readonly Program[] {

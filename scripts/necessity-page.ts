@@ -6,7 +6,7 @@
  * `judgedBy` names the engine, where `explorer` is the model checker. `missed` has the predicted violations that were not found. `alone` has the mutations that
  * only this property notices, and `unremoved` the rules that no mutation removes.
  */
-import type { Fall, MatrixRow, MutationMatrixResult, Necessity } from '../properties/results/matrix-result.ts';
+import type { CatchingCheck, MatrixRow, MutationMatrixResult, Necessity } from '../properties/results/matrix-result.ts';
 
 /** What `test/golden/necessity.json` keeps: a whole matrix. */
 export type RecordedMatrix = MutationMatrixResult & { readonly necessity: Necessity };
@@ -106,4 +106,4 @@ function matrixCell({ falls, judgedBy }: MatrixRow, property: string): string {
   return violation.steps === null ? 'x' : `${judgedBy === 'simulator' ? '~' : ''}${violation.steps}`;
 }
 
-const inWords = ({ by, steps }: Fall): string => (steps === null ? by : `${by} ${steps}`);
+const inWords = ({ by, steps }: CatchingCheck): string => (steps === null ? by : `${by} ${steps}`);

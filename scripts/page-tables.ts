@@ -142,7 +142,7 @@ export function markdownTable(head: readonly string[], rows: readonly TableRow[]
 }
 
 /** One table may have several sources, with ` + ` between them. */
-export async function tableOf(kind: Kind, sources: string): Promise<string> {
+export async function tableFromSources(kind: Kind, sources: string): Promise<string> {
   const rows: TableRow[] = [];
   for (const source of sources.split(' + ')) {
     const own = await rowsOf(kind, source);
@@ -160,7 +160,7 @@ export async function pagesWithTables(): Promise<readonly (readonly [path: strin
     let text = readFileSync(path, 'utf8');
     const marked = [...text.matchAll(MARKED_TABLE)];
     for (const [written, kind = '', source = ''] of marked) {
-      const table = await tableOf(kind as Kind, source);
+      const table = await tableFromSources(kind as Kind, source);
       text = text.replace(written, () => `<!-- ${kind} of ${source} -->\n${table}\n`);
     }
     if (marked.length > 0) pages.push([path, text]);

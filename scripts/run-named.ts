@@ -6,7 +6,11 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const USAGE_ERROR = 64;
 
 /** Runs one of these shell commands in the repository's root, and returns its exit code. An unknown name is refused. */
-export function runNamed(script: string, commands: ReadonlyMap<string, string>, argv: readonly string[]): number {
+export function runNamedCommand(
+  script: string,
+  commands: ReadonlyMap<string, string>,
+  argv: readonly string[],
+): number {
   const [name, ...args] = argv;
   const command = commands.get(name ?? '');
   if (command === undefined) {

@@ -2,7 +2,7 @@
  * Renders `docs/generated/sink-methods.md`; `npm run generate -- pages` writes it. `tableFromSources` (page-tables.ts) makes each table from the comments and
  * descriptions of a constant in the sink's contract, which `FILE#NAME` names.
  */
-import { tableOf } from './page-tables.ts';
+import { tableFromSources } from './page-tables.ts';
 
 const CONTRACT = 'conformance/kit/contract';
 
@@ -13,20 +13,20 @@ export async function sinkMethodsPage(): Promise<string> {
 
 ## What you are asked
 
-${await tableOf('methods', `${CONTRACT}/sink-methods.ts#SINK_METHODS`)}
+${await tableFromSources('methods', `${CONTRACT}/sink-methods.ts#SINK_METHODS`)}
 
 ## What you ask
 
-${await tableOf('methods', `${CONTRACT}/harness-methods.ts#HARNESS_METHODS`)}
+${await tableFromSources('methods', `${CONTRACT}/harness-methods.ts#HARNESS_METHODS`)}
 
 ## Capabilities
 
 Declare these in your response to \`initialize\`. Only \`prepare\` is required.
 
-${await tableOf('fields', `${CONTRACT}/sink-methods.ts#capabilitiesSchema`)}
+${await tableFromSources('fields', `${CONTRACT}/sink-methods.ts#capabilitiesSchema`)}
 
 ## What a probe is asked
 
-${await tableOf('methods', `${CONTRACT}/probe-methods.ts#PROBE_METHODS`)}
+${await tableFromSources('methods', `${CONTRACT}/probe-methods.ts#PROBE_METHODS`)}
 `;
 }

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { observationSchema } from '../model/observation.ts';
-import { envelope } from '../model/observation-envelope.ts';
+import { commonLineFields } from '../model/observation-envelope.ts';
 import { SAGA_OBSERVATIONS } from '../model/saga/observations.ts';
 
 type Option = (typeof observationSchema.options)[number];
@@ -63,7 +63,7 @@ const schemaOf = (schema: z.ZodType): JsonSchema => z.toJSONSchema(schema, { tar
 
 /** The fields that only this kind of line has. */
 function fieldsOf({ shape }: Option): string {
-  const own = Object.entries(shape).filter(([name]) => name !== 'type' && !(name in envelope));
+  const own = Object.entries(shape).filter(([name]) => name !== 'type' && !(name in commonLineFields));
   return own
     .map(([name, schema]) => fieldOf(name, schemaOf(schema), !schema.safeParse(undefined).success))
     .join('<br>')
@@ -71,7 +71,7 @@ function fieldsOf({ shape }: Option): string {
 }
 
 /** The meaning of the fields that every line may have. */
-const ENVELOPE: Readonly<Record<keyof typeof envelope, string>> = {
+const ENVELOPE: Readonly<Record<keyof typeof commonLineFields, string>> = {
   seq: 'The number of the line: 0, 1, 2, … without a gap.',
   at: 'When it happened, in milliseconds from any beginning. Only the order of the lines is judged.',
   composite: 'What the line is about: a composite, a saga or a delegated task. Several may be mixed in one trace.',
@@ -85,9 +85,9 @@ const ENVELOPE: Readonly<Record<keyof typeof envelope, string>> = {
 const envelopeLines = (): readonly string[] => [
   '| field | values | what it says |',
   '| --- | --- | --- |',
-  ...Object.entries(envelope).map(([name, schema]) => {
+  ...Object.entries(commonLineFields).map(([name, schema]) => {
     const isNeeded = !schema.safeParse(undefined).success;
-    return `| ${isNeeded ? name : `[${name}]`} | ${valuesOf(schemaOf(schema))} | ${ENVELOPE[name as keyof typeof envelope]} |`;
+    return `| ${isNeeded ? name : `[${name}]`} | ${valuesOf(schemaOf(schema))} | ${ENVELOPE[name as keyof typeof commonLineFields]} |`;
   }),
 ];
 

@@ -17,7 +17,7 @@ import type { Choices } from './run/choices.ts';
 import type { Counters } from './run/counters.ts';
 import type { Recorder } from './run/observations/recorder.ts';
 import type { NamedDraft } from './run/observations/trace-lines.ts';
-import type { NoReturn } from './run/timeline/no-return.ts';
+import type { PointOfNoReturn } from './run/timeline/no-return.ts';
 import type { PartyState } from './run/timeline/party-states.ts';
 
 export interface RunOutcome {
@@ -81,7 +81,7 @@ export interface AnyScenario {
 }
 
 /** A draft in the form in which it is sent to a worker thread: its name, or its data if it comes from a file. */
-export type SentDraft =
+export type DraftForThread =
   string | (NamedDraft & { readonly base?: string; readonly protocol?: object; readonly digest?: string });
 
 /**
@@ -92,7 +92,7 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   /** The name of the draft. */
   readonly name: string;
   /** The data from which a worker thread builds this system again. */
-  readonly sent: SentDraft;
+  readonly sent: DraftForThread;
   /** The draft to pass to `finality replay`, or null if the failure file is enough to find the draft. */
   readonly replayedUnder: string | null;
   /** The header of the files in which this system's failing runs are saved. */
@@ -129,7 +129,7 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
    * Finds the observation after which a failing run could not end well any more. `trace` is what was observed of the
    * failed act, up to the violation. The method is absent if the system cannot be explored state by state.
    */
-  noReturn?(run: { readonly act: Act; readonly scenario: Scenario }, trace: readonly Observation[]): NoReturn;
+  noReturn?(run: { readonly act: Act; readonly scenario: Scenario }, trace: readonly Observation[]): PointOfNoReturn;
   /**
    * The drafts that this one changes, the most similar one first. What one of them does in a failing schedule shows what
    * would be right. Absent if there is no other draft to compare with.

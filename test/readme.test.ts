@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { PURPOSE, USES } from '../bin/options/command-list.ts';
+import { HELP_USE_CASES, PURPOSE } from '../bin/options/command-list.ts';
 import { TraceCheck } from '../extras/incidents/trace-checker/trace-check.ts';
 import { TUTORIALS } from './tutorials.ts';
 
@@ -50,7 +50,9 @@ describe('the README', () => {
     const firstScreen = readme.split('\n').slice(0, 40);
     const rows = firstScreen.filter((line) => line.startsWith('|'));
     const ways = rows.slice(2).map((row) => [...row.matchAll(/`npx ([^`]+)`/g)].map(([, command]) => command));
-    expect(ways).toEqual(USES.map(([, ...commands]) => commands.map((command) => command.replace(/^npx /, ''))));
+    expect(ways).toEqual(
+      HELP_USE_CASES.map(([, ...commands]) => commands.map((command) => command.replace(/^npx /, ''))),
+    );
   });
 
   it('has only headline figures that their own pages have', () => {

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CLAIMS, draftWithBug, propertyOf } from '../runs/fast-check/claims.ts';
-import { detailsOf } from '../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../runs/fast-check/details.ts';
 import { byLevel } from './level.ts';
 
 const SAMPLE = { numRuns: byLevel({ run: 500, full: 20_000 }) };
@@ -15,7 +15,7 @@ for (const claim of Object.values(CLAIMS)) {
     test(`holds for ${claim.reference}`, () => fc.assert(under(claim.reference), SAMPLE));
 
     test(`fails for ${draftWithBug(claim)}`, async () => {
-      const { errorInstance } = await detailsOf(under(draftWithBug(claim)), UNTIL_CAUGHT);
+      const { errorInstance } = await checkWithoutThrowing(under(draftWithBug(claim)), UNTIL_CAUGHT);
       expect(String(errorInstance)).toContain(`${claim.property} is violated`);
     });
   });

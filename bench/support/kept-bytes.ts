@@ -2,11 +2,11 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { SagaJournal } from '../../extras/incidents/recovery/journal.ts';
-import { LATEST } from '../../extras/incidents/trace-checker/latest-lines.ts';
+import { LINES_PER_GENERATION } from '../../extras/incidents/trace-checker/latest-lines.ts';
 import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 
 /** What is kept of the latest lines swings with this period, so both measurements are at its multiples. */
-const FIRST = 2 * LATEST;
+const FIRST = 2 * LINES_PER_GENERATION;
 
 function used(): number {
   setFlagsFromString('--expose-gc');
@@ -19,7 +19,7 @@ function used(): number {
 export function keptBytes(command: 'check' | 'saga', lines: readonly string[]): number {
   /** A saga without `saga.ended` counts as open. */
   const reader = command === 'check' ? new TraceCheck({ mostOpen: lines.length }) : new SagaJournal();
-  const last = Math.floor((lines.length - 1) / LATEST) * LATEST;
+  const last = Math.floor((lines.length - 1) / LINES_PER_GENERATION) * LINES_PER_GENERATION;
   const read = (from: number, to: number) => {
     for (let at = from; at < to; at += 500) {
       const written = reader.write(Buffer.from(`${lines.slice(at, Math.min(to, at + 500)).join('\n')}\n`));

@@ -11,7 +11,7 @@ type Loaders = { readonly [Name in keyof KindAdapter]?: () => Promise<KindAdapte
 const OF_KINDS: Readonly<Record<string, Loaders>> = {
   'own model': {
     explore: async () => (await import('./extras/own-models/explore.ts')).OWN_EXPLORER,
-    show: async () => (await import('./extras/own-models/shown-system.ts')).shownOwn,
+    show: async () => (await import('./extras/own-models/shown-system.ts')).describeOwnSystem,
     mutate: async () => (await import('./extras/own-models/mutate-own.ts')).mutateOwn,
   },
 };
@@ -19,17 +19,17 @@ const OF_KINDS: Readonly<Record<string, Loaders>> = {
 type WriteSkeleton = (language: string | undefined, file: string | undefined, options: ModelOptions) => void;
 
 /** For `finality init`, by role: the starters that are made from the user's own model. */
-export const SKELETONS = new Map<string | undefined, () => Promise<WriteSkeleton>>([
+export const STARTERS_FROM_MODELS = new Map<string | undefined, () => Promise<WriteSkeleton>>([
   ['party', async () => (await import('./extras/own-models/init-party.ts')).initParty],
 ]);
 
 /** For `finality schema`. */
-export const FURTHER_SCHEMAS: Readonly<Record<string, () => Promise<object>>> = {
+export const SCHEMAS_OF_EXTRAS: Readonly<Record<string, () => Promise<object>>> = {
   recovery: async () => (await import('../../extras/incidents/reports/json.ts')).recoveryJsonSchema(),
 };
 
 /** Asks each kind's adapter for this command in turn, until one takes the input. */
-export async function firstAnswer<Name extends keyof KindAdapter, Answer>(
+export async function askAdaptersOfExtras<Name extends keyof KindAdapter, Answer>(
   command: Name,
   ask: (adapter: KindAdapter[Name]) => Answer | undefined | Promise<Answer | undefined>,
 ): Promise<Answer | undefined> {

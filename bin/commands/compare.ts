@@ -7,16 +7,16 @@ import { Command } from 'commander';
 import { compare } from '../../runs/library/compare.ts';
 import { type CompareOptions, MAX_STATES } from '../../runs/library/compare-options.ts';
 import {
-  type Reporting,
-  setOption,
-  typed,
-  withReporting,
-  withWarningRules,
-  withWorkers,
+  explicitOptions,
+  type ReportingOptions,
+  setParameterOption,
+  withReportOptions,
+  withWarningOptions,
+  withWorkersOption,
 } from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';
-import { runAndShow } from '../output/conclude.ts';
-import { note, print } from '../output/terminal.ts';
+import { runAndPrintOutcome } from '../output/conclude.ts';
+import { print, printToStderr } from '../output/terminal.ts';
 
 export function compareCommand(): Command {
   const command = new Command('compare')
@@ -31,7 +31,7 @@ export function compareCommand(): Command {
       '--accept <list>',
       'departures that you mean, which then do not set the exit code: ids of rules, or dishonest-coordinator',
     )
-    .addOption(setOption())
+    .addOption(setParameterOption())
     .option(
       '--on <file>',
       'for drafts of the delegation gate or of sagas: your task or workflow, instead of one of each kind',
@@ -41,7 +41,7 @@ export function compareCommand(): Command {
       'states to search for each kind of fault; an unfinished search is reported',
       String(MAX_STATES),
     );
-  withWorkers(command)
+  withWorkersOption(command)
     .optionsGroup('What a change of the child means for sinks:')
     .option('--vectors', 'also list test vectors: shortest scripts after which the children of A and B differ')
     .option(
@@ -54,7 +54,10 @@ export function compareCommand(): Command {
     .option('--probe <command>', 'a program that looks at the real system behind the sink, as for finality test')
     .option('--call-timeout <ms>', 'how long to wait for a response of the sink, as for finality test')
     .option('--sources <files...>', 'files and folders that the sink consists of, if its command does not name them');
-  return withReporting(withWarningRules(command), 'print the verdicts of both drafts, and a run for each difference')
+  return withReportOptions(
+    withWarningOptions(command),
+    'print the verdicts of both drafts, and a run for each difference',
+  )
     .addHelpText(
       'after',
       `
@@ -84,13 +87,13 @@ Examples:
   finality compare examples/systems/two-phase.ts examples/systems/two-phase-hasty.ts`,
     )
     .action(async (a: string, b: string) => {
-      const options = typed<CompareOptions & Reporting>(command);
+      const options = explicitOptions<CompareOptions & ReportingOptions>(command);
       // The library passes on the report in parts, as each becomes known. With `--json`, standard output has only the result.
       const onText: CompareOptions['onText'] = (text, part) => {
         if (options.json !== true) print(text);
-        else if (part === 'answer') note(text);
+        else if (part === 'answer') printToStderr(text);
       };
-      await runAndShow(options, (own) =>
+      await runAndPrintOutcome(options, (own) =>
         compare(a, b, { ...options, ...own, onText, onShortSearches: tuneForShortSearches }),
       );
     });

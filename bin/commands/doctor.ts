@@ -8,9 +8,9 @@ import { usageError } from '../../runs/input-error.ts';
 import type { Count } from '../../runs/inputs/documents.ts';
 import { DOCTOR_CALL_TIMEOUT, type DoctorOptions, doctor } from '../../runs/library/doctor.ts';
 import { ROLE_NAMES, type RoleName } from '../../runs/library/target.ts';
-import { roleIn } from '../options/role.ts';
-import { attended } from '../output/attended.ts';
-import { paint, print } from '../output/terminal.ts';
+import { splitOffRole } from '../options/role.ts';
+import { withProgressAndInterrupt } from '../output/attended.ts';
+import { print, terminalColours } from '../output/terminal.ts';
 
 interface Options extends DoctorOptions {
   readonly callTimeout: Count;
@@ -52,9 +52,9 @@ Examples:
     .action(async (first: string | undefined, second: string | undefined, options: Options) => {
       if (first === 'party' && second === undefined) throw usageError("missing required argument 'target'");
       const { role, rest } =
-        first === 'party' ? { role: { name: first }, rest: [second] } : roleIn([first, second], ['target']);
-      const asked = { ...options, headers: options.header ?? [], paint: paint() };
-      const { result, text, exitCode } = await attended((control) =>
+        first === 'party' ? { role: { name: first }, rest: [second] } : splitOffRole([first, second], ['target']);
+      const asked = { ...options, headers: options.header ?? [], paint: terminalColours() };
+      const { result, text, exitCode } = await withProgressAndInterrupt((control) =>
         doctor(role.name as RoleName, rest[0] ?? '', { ...asked, ...control }),
       );
       process.exitCode = exitCode;

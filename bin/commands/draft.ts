@@ -11,41 +11,41 @@ import { Command, Option } from 'commander';
 import { missingLibraries } from '../../conformance/io/libraries/optional.ts';
 import { baselineDraftOf } from '../../model/composite/changed-transitions.ts';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
-import { MACHINES } from '../../model/composite/machines.ts';
+import { MACHINE_KINDS } from '../../model/composite/machines.ts';
 import { mutationsOf } from '../../model/composite/mutations.ts';
 import { RULE_NAMES, switchFor } from '../../model/composite/rules.ts';
 import { REFERENCE_SWITCHES, SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
-import { type ClosedMachine, isClosed, type RoleSource } from '../../model/machine/closed-machine.ts';
+import { type ChartOrTable, type CompleteTable, isCompleteTable } from '../../model/machine/complete-table.ts';
 import { type OutlineChange, withoutRows } from '../../model/machine/outline-changes.ts';
-import { statechart, statechartDot, withoutIdleTimers } from '../../model/machine/statechart.ts';
+import { statechart, statechartDot, withoutUnstartedTimers } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
-import { prunedChart } from '../../model/plain/pruned.ts';
+import { chartWithoutUnreachableParts } from '../../model/plain/pruned.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { machineDefinition, machineDot, machineMermaid } from '../../model/system/drawing.ts';
 import { changedTransitionsMarkdown } from '../../reports/formats/changed-transitions.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
-import { isDocumentName, writeWhole } from '../../runs/files.ts';
+import { isDocumentName, writeAtomically } from '../../runs/files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
-import { packaged } from '../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../runs/inputs/examples.ts';
 import { familyOf } from '../../runs/kinds/definitions.ts';
 import { writeNewFiles } from '../../runs/store/results.ts';
-import { note, print } from '../output/terminal.ts';
-import { firstAnswer } from './adapters.ts';
+import { print, printToStderr } from '../output/terminal.ts';
+import { askAdaptersOfExtras } from './adapters.ts';
 import {
   type Additions,
   additionLines,
   additionsOf,
-  isWritten,
-  ownChartsOf,
-  type Source,
-  sourcesOf,
+  type DrawableMachine,
+  drawableMachinesOf,
+  editedChartNamesOf,
+  isXStateMachine,
 } from './shown-additions.ts';
-import { shownFamily } from './shown-family.ts';
+import { describeFamilyDraft } from './shown-family.ts';
 
 export function draftCommand(): Command {
   return new Command('draft')
@@ -98,7 +98,7 @@ Examples:
 
 function starter(file: string, base: string): string {
   if (isDocumentName(file)) return `${JSON.stringify({ extends: base, switches: {} }, null, 2)}\n`;
-  return readFileSync(packaged(`starters/${familyOf(base)?.prefix ?? ''}draft.ts`), 'utf8')
+  return readFileSync(pathInPackage(`starters/${familyOf(base)?.prefix ?? ''}draft.ts`), 'utf8')
     .replace(/extends: '[a-z-]+'/, `extends: '${base}'`)
     .replace(/finality compare [a-z-]+/, `finality compare ${base}`)
     .replaceAll('./my-draft.ts', /^[./]/.test(file) ? file : `./${file}`);
@@ -118,7 +118,7 @@ function showCommand(): Command {
       '<name>',
       'reference, published, gate-reference or saga-reference, then +switch=value or +M-nn; or a file',
     )
-    .option('--chart <machine>', `only the Mermaid text of one machine; of a composite: ${MACHINES.join(', ')}`)
+    .option('--chart <machine>', `only the Mermaid text of one machine; of a composite: ${MACHINE_KINDS.join(', ')}`)
     .addOption(
       new Option(
         '--editable <machine>',
@@ -144,7 +144,7 @@ Examples:
   finality draft show examples/systems/lease.ts`,
     )
     .action(async (name: string, { chart, editable, svg, json }: ShowOptions) => {
-      const own = await firstAnswer('show', (show) => show(name));
+      const own = await askAdaptersOfExtras('show', (show) => show(name));
       const family = own === undefined ? familyFrom(name) : undefined;
       const refuseUnknownChart = (kinds: readonly string[]): void => {
         if (chart !== undefined && !kinds.includes(chart))
@@ -157,18 +157,19 @@ Examples:
         if (svg !== undefined) await writeCharts(graphs, svg);
         return print(data.charts[chart ?? ''] ?? (json === true ? JSON.stringify(data, null, 2) : text));
       }
-      const shown: ShownDraft = family === undefined ? describeCompositeDraft(draftFrom(name)) : shownFamily(family, name);
+      const shown: ShownDraft =
+        family === undefined ? describeCompositeDraft(draftFrom(name)) : describeFamilyDraft(family, name);
       if (editable !== undefined) return print(editableText(shown, editable));
       refuseUnknownChart([...shown.sources.keys()]);
       if (svg !== undefined)
         await writeCharts(
           [...shown.sources].map(([kind, source]) => [
             kind,
-            isWritten(source) ? machineDot(source) : statechartDot(closed(source)),
+            isXStateMachine(source) ? machineDot(source) : statechartDot(closed(source)),
           ]),
           svg,
         );
-      if (chart !== undefined) print(chartOf(shown.sources.get(chart) as Source));
+      if (chart !== undefined) print(chartOf(shown.sources.get(chart) as DrawableMachine));
       else print(json === true ? JSON.stringify(dataOf(shown), null, 2) : textOf(shown));
     });
 }
@@ -177,9 +178,9 @@ interface ShownDraft {
   readonly name: string;
   readonly base: string;
   readonly written: { readonly from: string; readonly claims?: readonly string[] } | undefined;
-  readonly changes: ReturnType<typeof shownFamily>['changes'] | ReturnType<typeof changesOf>;
+  readonly changes: ReturnType<typeof describeFamilyDraft>['changes'] | ReturnType<typeof changesOf>;
   /** This maps the name of each machine to the machine. */
-  readonly sources: ReadonlyMap<string, Source>;
+  readonly sources: ReadonlyMap<string, DrawableMachine>;
   readonly additions?: Additions;
   /** Returns the changed transitions, compared with the draft that the file extends, or else with the reference. */
   transitions(): readonly OutlineChange[];
@@ -190,7 +191,7 @@ const describeCompositeDraft = (draft: Draft): ShownDraft => ({
   base: draft.base,
   written: draft.written,
   changes: changesOf(draft),
-  sources: sourcesOf(draft),
+  sources: drawableMachinesOf(draft),
   additions: additionsOf(draft),
   transitions: () => compositeChange([(draft.written && baselineDraftOf(draft)) ?? REFERENCE, draft]).transitions,
 });
@@ -202,14 +203,16 @@ async function writeCharts(graphs: readonly (readonly [string, string])[], folde
   const graphviz = await (await import('@viz-js/viz')).instance();
   for (const [kind, graph] of graphs) {
     const path = join(folder, `${kind}.svg`);
-    const written = writeWhole(path, graphviz.renderString(graph, { format: 'svg' }));
+    const written = writeAtomically(path, graphviz.renderString(graph, { format: 'svg' }));
     if (!written.ok) throw new InputError(path, written.problems);
   }
-  note(`${graphs.length} charts are in ${folder}`);
+  printToStderr(`${graphs.length} charts are in ${folder}`);
 }
 
-const closed = (source: RoleSource): ClosedMachine => withoutIdleTimers(new MachineTable(source).closed());
-const chartOf = (source: Source): string => (isWritten(source) ? machineMermaid(source) : statechart(closed(source)));
+const closed = (source: ChartOrTable): CompleteTable =>
+  withoutUnstartedTimers(new MachineTable(source).toCompleteTable());
+const chartOf = (source: DrawableMachine): string =>
+  isXStateMachine(source) ? machineMermaid(source) : statechart(closed(source));
 
 /** Returns the switches that differ from the reference, and the changed rules that no switch accounts for. */
 function changesOf(draft: Draft) {
@@ -238,12 +241,12 @@ function changesOf(draft: Draft) {
     };
   });
   /** These are the machines that the draft file edits. `omission` is the one transition or output that `+omit=…` removes. */
-  const machines = ownChartsOf(draft);
+  const machines = editedChartNamesOf(draft);
   return { switches, rules, machines, omission: draft.omission?.name ?? null };
 }
 
 function dataOf({ name, base, written, changes, sources, additions, transitions }: ShownDraft) {
-  const ofEach = (make: (source: Source) => unknown) =>
+  const ofEach = (make: (source: DrawableMachine) => unknown) =>
     Object.fromEntries([...sources].map(([kind, source]) => [kind, make(source)]));
   return {
     draft: name,
@@ -257,9 +260,9 @@ function dataOf({ name, base, written, changes, sources, additions, transitions 
   };
 }
 
-function definitionOf(source: Source): unknown {
-  if (isWritten(source)) return machineDefinition(source, Object(source.config.context));
-  return isClosed(source) ? source.definition : prunedChart(source);
+function definitionOf(source: DrawableMachine): unknown {
+  if (isXStateMachine(source)) return machineDefinition(source, Object(source.config.context));
+  return isCompleteTable(source) ? source.definition : chartWithoutUnreachableParts(source);
 }
 
 function editableText({ sources }: ShownDraft, machine: string): string {

@@ -7,7 +7,7 @@ import { Command } from 'commander';
 import type { Role } from '../../conformance/harness/role.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { idOfAlias } from '../../model/mutation-aliases.ts';
-import { nearestText } from '../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../model/nearest-name.ts';
 import {
   AMBIGUITIES,
   ambiguity,
@@ -35,7 +35,7 @@ import {
 } from '../../runs/review/clause-witnesses.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
-import { type Explanation, labelled } from '../output/explanation.ts';
+import { type Explanation, labelledSection } from '../output/explanation.ts';
 import { print } from '../output/terminal.ts';
 import { explainIdOfReport, IDS_OF_REPORTS } from './explained-ids.ts';
 
@@ -58,7 +58,7 @@ export function explainCommand(): Command {
         const hint =
           near.length > 0
             ? `did you mean ${near.map((each) => each.id).join(', ')}?`
-            : `${nearestText(id, IDS_OF_REPORTS)}; see also \`finality list clauses\``;
+            : `${nearestNameAdvice(id, IDS_OF_REPORTS)}; see also \`finality list clauses\``;
         throw usageError(`explain: nothing has the id "${id}"; ${hint}`);
       }
       print(
@@ -84,11 +84,11 @@ function assumptionExplanation(id: AssumptionId): Explanation {
   const lines = [
     `${id} (assumption): ${statement}`,
     source === null ? 'This assumption is ours: the Internet-Draft does not list it.' : `${PARAPHRASE} See ${source}.`,
-    ...labelled(
+    ...labelledSection(
       'assumed by',
       needing.map((each) => `${each.id}: ${each.rule}`),
     ),
-    ...labelled('check the model without it', [run]),
+    ...labelledSection('check the model without it', [run]),
   ];
   return { id, lines, data: { statement, clause: source, assumedBy: needing.map((each) => each.id), run } };
 }
@@ -107,7 +107,7 @@ function explainIdOfSource(text: string): Explanation | undefined {
   const statement = ROLE_RULES.get(id);
   if (statement !== undefined) {
     const cases = ROLES.flatMap((role) => casesOf(role, id));
-    const lines = [`${id} (MUST, a rule of ${sourceOfRule(id)}): ${statement}`, ...labelled('judged by', cases)];
+    const lines = [`${id} (MUST, a rule of ${sourceOfRule(id)}): ${statement}`, ...labelledSection('judged by', cases)];
     return { id, lines, data: { level: 'MUST', statement, cases } };
   }
   if (isPropertyId(text)) {
@@ -126,11 +126,11 @@ function explainIdOfSource(text: string): Explanation | undefined {
       `clauses: ${clauses.join(', ')}`,
       `exercised when ${exercisedWhen}`,
       `observes: ${observes.join(', ')}`,
-      ...labelled(
+      ...labelledSection(
         'assumes',
         assumptions.map((each) => `${each}: ${ASSUMPTIONS[each].statement}`),
       ),
-      ...labelled('catches', caughtMutations),
+      ...labelledSection('catches', caughtMutations),
     ];
     return { id: text, lines, data: { rule, clauses, assumptions, exercisedWhen, observes } };
   }
@@ -150,9 +150,9 @@ function explainIdOfSource(text: string): Explanation | undefined {
     const lines = [
       `${id}: ${tension.tension}`,
       PARAPHRASE,
-      ...labelled('our reading', [tension.recommendation]),
-      ...labelled('clauses', [tension.clauses.join(', ')]),
-      ...labelled('switches', switches),
+      ...labelledSection('our reading', [tension.recommendation]),
+      ...labelledSection('clauses', [tension.clauses.join(', ')]),
+      ...labelledSection('switches', switches),
     ];
     return { id, lines, data: tension };
   }
@@ -214,32 +214,32 @@ function clauseExplanation(row: Clause): Explanation {
     `${id} (${row.level}, ${row.role}): ${row.statement.replaceAll('**', '')}`,
     PARAPHRASE,
     ...levelNote(row),
-    ...labelled(
+    ...labelledSection(
       'noticed when it is not kept',
       witnesses.map(({ breach, by }) => `${knownViolationName(breach)}: ${by.join(', ')} (${commandShowing(breach)})`),
     ),
-    ...labelled('nothing notices its omission', why === undefined ? [] : [why]),
-    ...labelled(
+    ...labelledSection('nothing notices its omission', why === undefined ? [] : [why]),
+    ...labelledSection(
       'properties',
       properties.map((each) => `${each.id}: ${each.rule}`),
     ),
-    ...labelled(
+    ...labelledSection(
       'lint rules',
       ALL_LINT_RULES.filter((each) => names(each.clauses)).map((each) => `${each.id} (${each.level})`),
     ),
-    ...labelled('vectors', vectors),
-    ...cases.flatMap(({ role, titles }) => labelled(`cases at a real ${role}`, titles)),
-    ...labelled(
+    ...labelledSection('vectors', vectors),
+    ...cases.flatMap(({ role, titles }) => labelledSection(`cases at a real ${role}`, titles)),
+    ...labelledSection(
       'not checked',
       cases.some(({ titles }) => titles.length > 0) || withoutCheck === undefined || isMustClause
         ? []
         : [`${withoutCheck.kind}: ${withoutCheck.why}`],
     ),
-    ...labelled(
+    ...labelledSection(
       'mutations that break it',
       MUTATION_ROWS.filter((each) => names(each.breaks)).map((each) => `${each.id} ${each.mutation}`),
     ),
-    ...labelled(
+    ...labelledSection(
       'ambiguities about it',
       AMBIGUITIES.filter((each) => names(each.clauses)).map(
         (each) => `${each.id}: ${each.tension} Our reading: ${each.recommendation}`,
@@ -251,5 +251,9 @@ function clauseExplanation(row: Clause): Explanation {
     by,
     run: commandShowing(breach),
   }));
-  return { id, lines, data: isMustClause ? { ...row, noticed, ...(why === undefined ? {} : { unnoticed: why }) } : row };
+  return {
+    id,
+    lines,
+    data: isMustClause ? { ...row, noticed, ...(why === undefined ? {} : { unnoticed: why }) } : row,
+  };
 }

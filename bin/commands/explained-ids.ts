@@ -5,11 +5,11 @@ import { clause } from '../../model/registry/index.ts';
 import { REMARK_ADVICE } from '../../properties/results/remarks/advice/index.ts';
 import { nameInId, REMARKS } from '../../properties/results/remarks/index.ts';
 import { wrapped } from '../../reports/text/layout.ts';
-import { IDLE_EDITS } from '../../runs/inputs/drafts/file-details.ts';
+import { WARNINGS_OF_EDITS_WITHOUT_EFFECT } from '../../runs/inputs/drafts/file-details.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { FAULTS as MODEL_FAULTS } from '../../sims/composite/faults.ts';
-import { type Explanation, labelled } from '../output/explanation.ts';
+import { type Explanation, labelledSection } from '../output/explanation.ts';
 
 type FaultTable = Readonly<Record<string, Pick<FaultKind, 'text'>>>;
 
@@ -44,16 +44,16 @@ function remarkNamed(id: string): Section | undefined {
   const [name, { kind, meaning }] = found;
   const advice = REMARK_ADVICE[name];
   /** An edit of a machine that has no effect makes the draft unusable, so its warning cannot be accepted. */
-  const canBeAccepted = kind === 'warning' && !IDLE_EDITS.includes(name);
+  const canBeAccepted = kind === 'warning' && !WARNINGS_OF_EDITS_WITHOUT_EFFECT.includes(name);
   const acceptance = `Write acceptWarnings: ["${id}"] into the test's options or its file, or give --accept-warnings ${id}`;
   const paragraph = (label: string, text: string | undefined) =>
-    labelled(label, text === undefined ? [] : wrapped(text));
+    labelledSection(label, text === undefined ? [] : wrapped(text));
   const lines = [
     `${name} (${kind}): ${meaning}`,
     ...paragraph('what was tried', advice?.tried),
     ...paragraph('why it matters', advice?.why),
     ...paragraph('to repair it', advice?.repair),
-    ...labelled('to accept it', canBeAccepted ? [acceptance] : []),
+    ...labelledSection('to accept it', canBeAccepted ? [acceptance] : []),
   ];
   return { lines, data: { kind, meaning, ...advice } };
 }
@@ -69,9 +69,9 @@ function casesNamed(id: string): readonly Section[] {
         const rules = clauses.map((rule) => [rule, statementOf(rule) ?? []].flat().join(': '));
         const lines = [
           `${id} (a case of the suite for the role ${role.name}): ${title}`,
-          ...labelled('it checks', rules),
-          ...labelled('the usual repair', [hint]),
-          ...labelled('to run it alone', [`give --case ${id}, or the option cases: ['${id}']`]),
+          ...labelledSection('it checks', rules),
+          ...labelledSection('the usual repair', [hint]),
+          ...labelledSection('to run it alone', [`give --case ${id}, or the option cases: ['${id}']`]),
         ];
         return { lines, data: { kind: 'case', role: role.name, title, clauses, hint } };
       }),
@@ -85,7 +85,7 @@ function faultsNamed(name: string): readonly Section[] {
   if (uses.length === 0) return [];
   const lines = [
     `${name} (a fault): a run injects it, since it can happen in production. A right program keeps every rule under it.`,
-    ...labelled(
+    ...labelledSection(
       'what happens',
       uses.map(({ command, text }) => `in ${command}: ${text}`),
     ),

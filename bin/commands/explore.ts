@@ -6,28 +6,28 @@
 import { Command, Option } from 'commander';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit-code.ts';
-import { systemReason } from '../../runs/files.ts';
+import { fileErrorText } from '../../runs/files.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
 import { integerFrom, specialisedDraftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
-import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../runs/inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseUnknownFaults } from '../../runs/inputs/exploration.ts';
 import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
 import { systemFrom } from '../../runs/inputs/recorded-system.ts';
 import { TASK_KIND } from '../../runs/kinds/delegated-task.ts';
 import { systemNamed } from '../../runs/kinds/engines.ts';
-import { refuseIdle } from '../../runs/library/given.ts';
+import { refuseOptionsWithoutEffect } from '../../runs/library/given.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { compositeExplorable } from '../../sims/systems/composite/model-checked/explorable.ts';
-import { ALLOWANCE_HELP } from '../options/exploration-options.ts';
-import { typed } from '../options/shared-options.ts';
+import { ALLOW_OPTION_HELP } from '../options/exploration-options.ts';
+import { explicitOptions } from '../options/shared-options.ts';
 import { onInterrupt } from '../output/interrupt.ts';
-import { note, print } from '../output/terminal.ts';
-import { firstAnswer } from './adapters.ts';
+import { print, printToStderr } from '../output/terminal.ts';
+import { askAdaptersOfExtras } from './adapters.ts';
 import { type Exploration, specialisedExploration } from './explore/exploration.ts';
-import { openedFailure } from './explore/opened-failure.ts';
+import { openSavedFailure } from './explore/opened-failure.ts';
 import { ExplorationServer } from './explore/server.ts';
 
 interface ExploreOptions {
@@ -68,7 +68,7 @@ with its state and the steps and faults that may happen next, what each violates
 undoes steps, opens a saved failure, and saves a schedule that violates something for \`finality replay\`. /place.json has
 the states and steps as JSON.
 
-${ALLOWANCE_HELP}
+${ALLOW_OPTION_HELP}
 
 Exit codes: 0 ended with Ctrl-C; 1 the lint refuses the document; 64 usage, or the port is taken; 65 bad input.
 
@@ -79,7 +79,7 @@ Examples:
   finality explore examples/systems/two-phase-hasty.ts --port 8080`,
     )
     .action(async (file: string | undefined, options: ExploreOptions, command: Command) => {
-      process.exitCode = await explore(file ?? STRICT_EXAMPLE, options, command);
+      process.exitCode = await explore(file ?? STRICT_EXAMPLE_PATH, options, command);
     });
 }
 
@@ -94,12 +94,12 @@ async function explore(file: string, options: ExploreOptions, command: Command):
   const address = await server.start().catch((error: NodeJS.ErrnoException) => {
     const isTaken = error.code === 'EADDRINUSE';
     throw usageError(
-      `--port ${port}: ${isTaken ? 'another program listens there; leave --port out' : systemReason(error)}`,
+      `--port ${port}: ${isTaken ? 'another program listens there; leave --port out' : fileErrorText(error)}`,
     );
   });
   const ended = new Promise<void>((resolve) => onInterrupt(resolve));
   print(options.json === true ? JSON.stringify({ address: `${address}${page}` }) : `Open ${address}${page}`);
-  if (options.json !== true) note('Ctrl-C ends it.');
+  if (options.json !== true) printToStderr('Ctrl-C ends it.');
   await ended;
   await server.stop();
   return EXIT.held;
@@ -115,15 +115,15 @@ function systemOf(recorded: string, kind: SystemKind['name'], asked: string | un
   return refused('/draft', `it was found in the draft file ${recorded}`, `name it: --draft ${recorded}`);
 }
 
-async function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], command: Command) {
-  refuseIdle(typed(command), 'a failure', (option) => !OPTIONS_FOR_FAILURES.includes(option));
+async function failureFrom(file: string, named: Parameters<typeof openSavedFailure>[1], command: Command) {
+  refuseOptionsWithoutEffect(explicitOptions(command), 'a failure', (option) => !OPTIONS_FOR_FAILURES.includes(option));
   const { path, json } = failureJson(file);
-  const opened = json.ok ? await openedFailure(json.value, named) : json;
+  const opened = json.ok ? await openSavedFailure(json.value, named) : json;
   return orThrow(path, opened);
 }
 
 async function explorationFrom(file: string, options: ExploreOptions, command: Command): Promise<Exploration> {
-  const own = await firstAnswer('explore', (explorer) => explorer.exploration(file, typed(command)));
+  const own = await askAdaptersOfExtras('explore', (explorer) => explorer.exploration(file, explicitOptions(command)));
   if (own !== undefined) return own;
   const name = options.draft ?? 'reference';
   if (TASK_KIND.accepts(file, name))

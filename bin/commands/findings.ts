@@ -13,16 +13,16 @@ import { ISSUES } from '../../runs/review/issues.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { headerOf } from '../../runs/store/run-header.ts';
-import { type Reporting, withReporting, withWorkers } from '../options/shared-options.ts';
-import { conclude } from '../output/conclude.ts';
-import { withRunner } from '../output/runner.ts';
-import { note } from '../output/terminal.ts';
+import { type ReportingOptions, withReportOptions, withWorkersOption } from '../options/shared-options.ts';
+import { storeAndPrintReport } from '../output/conclude.ts';
+import { withCommandWorkers } from '../output/runner.ts';
+import { printToStderr } from '../output/terminal.ts';
 
-type FindingsOptions = Reporting & WorkerOptions;
+type FindingsOptions = ReportingOptions & WorkerOptions;
 
 export function findingsCommand(): Command {
   const command = new Command('findings');
-  return withReporting(withWorkers(command))
+  return withReportOptions(withWorkersOption(command))
     .addHelpText(
       'after',
       `
@@ -44,7 +44,7 @@ async function report(options: FindingsOptions): Promise<number> {
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const run = new OpenRun(headerOf('findings', [], null), options);
-  const result = await withRunner(workers, async ({ runner, stop, show }) => {
+  const result = await withCommandWorkers(workers, async ({ runner, stop, show }) => {
     const issues: ReviewIssue[] = [];
     for (const { search, timed, ...issue } of ISSUES) {
       if (stop()) return undefined;
@@ -56,8 +56,8 @@ async function report(options: FindingsOptions): Promise<number> {
     return readings && { ...readings, issues };
   });
   if (result === undefined) {
-    note('interrupted: the page is written only once everything has been searched');
+    printToStderr('interrupted: the page is written only once everything has been searched');
     return EXIT.interrupted;
   }
-  return conclude(run, { kind: 'findings', result }, () => findingsText(result), options);
+  return storeAndPrintReport(run, { kind: 'findings', result }, () => findingsText(result), options);
 }

@@ -11,24 +11,24 @@ import {
   decisionText,
   EMPTY_BASELINE,
   isMerged,
-  type NamedRecord,
   policyOf,
   policySchema,
+  type RecordWithPath,
   standingOf,
   updatedBaseline,
 } from '../../reports/index.ts';
 import { placedChecksOf, splitByPlace } from '../../reports/policy/baseline.ts';
-import { withBugs } from '../../reports/policy/known-bugs.ts';
+import { withBugsOfRuns } from '../../reports/policy/known-bugs.ts';
 import type { Policy } from '../../reports/policy/policy.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { STDIN } from '../../runs/files.ts';
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { GivenRuns } from '../../runs/store/given-runs.ts';
-import { refuseForeign, writeOrRefuse } from '../../runs/store/results.ts';
+import { refuseOverwritingOtherFiles, writeOrThrow } from '../../runs/store/results.ts';
 import { runsFrom } from '../../runs/store/run-file.ts';
 import { reportDecisionToCi, reportErrorToCi } from '../output/ci.ts';
-import { note, paint, print } from '../output/terminal.ts';
+import { print, printToStderr, terminalColours } from '../output/terminal.ts';
 
 interface GateOptions {
   readonly policy?: string;
@@ -101,7 +101,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
   const { named: runs, job } = given;
   const { writePolicy, dryRun = false } = options;
   /** This refuses an output path at which a file exists that this tool has not written. */
-  refuseForeign(options);
+  refuseOverwritingOtherFiles(options);
   if (writePolicy !== undefined) {
     /** A record of the kind `command` is the placeholder of a command that ended before it began a run. */
     const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
@@ -114,7 +114,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
     for (const run of judging) {
       /** A run's standing says whether the gate counts it, or else why not. */
       const status = standingOf(run, run.record.header.job);
-      if (status.kind !== 'counts') note(`the CI gate will not count this run: ${status.why}`);
+      if (status.kind !== 'counts') printToStderr(`the CI gate will not count this run: ${status.why}`);
     }
     const records = judging.map(({ record }) => record);
     // These runs have other files than those in the working folder or beside the policy.
@@ -134,7 +134,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
   const today = dayFrom('--today', options.today ?? new Date().toISOString().slice(0, 10));
   const all = given.all();
   const decision = decideGate(policy, baseline, all, today, job);
-  print(options.json === true ? decisionJson(decision) : decisionText(decision, paint()));
+  print(options.json === true ? decisionJson(decision) : decisionText(decision, terminalColours()));
   if (dryRun) return 0;
   /** The CI summary shows each run that a reason names, except a shard whose merged run is there too. */
   const judged = all.filter((run) => !isMerged(run, all) && decision.reasons.some((reason) => reason.run === run.path));
@@ -145,7 +145,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
 }
 
 /** A policy made from an unfinished run would demand nothing, and so accept anything. */
-function refuseUnfinished(runs: readonly NamedRecord[]): void {
+function refuseUnfinished(runs: readonly RecordWithPath[]): void {
   const unfinished = runs.filter(({ record: { end } }) => end === null || end.conclusion === 'part');
   if (unfinished.length === 0) return;
   const problems = unfinished.map(({ path, record: { end } }) => {
@@ -167,7 +167,7 @@ function policyFrom(path: string | undefined): Policy {
   return jsonFrom(path, policySchema);
 }
 
-function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
+function baselineFrom(options: GateOptions, runs: readonly RecordWithPath[]) {
   const { baseline: path, updateBaseline, dryRun = false } = options;
   if (path === undefined) {
     if (updateBaseline !== true) return EMPTY_BASELINE;
@@ -181,7 +181,7 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   const before = splitByPlace(jsonFrom(path, baselineSchema, EMPTY_BASELINE), checks);
   const words = { reason: reason ?? '', owner: owner ?? '', expires: dayFrom('--expires', expires ?? '9999-12-31') };
   /** Each entry also lists the bugs that it excuses. */
-  const after = withBugs(updatedBaseline(before, checks, words), before, records);
+  const after = withBugsOfRuns(updatedBaseline(before, checks, words), before, records);
   const isNew = after.accepted.some((each) => !before.accepted.includes(each));
   if (isNew && (!reason || !owner || !expires))
     throw usageError(
@@ -193,10 +193,10 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
 
 function writeUnlessDryRun(path: string, content: object, dryRun: boolean): void {
   const text = `${JSON.stringify(content, null, 2)}\n`;
-  if (dryRun) note(`${path} would be:\n${text}`);
+  if (dryRun) printToStderr(`${path} would be:\n${text}`);
   else {
-    writeOrRefuse(path, text);
-    note(`${path} is written`);
+    writeOrThrow(path, text);
+    printToStderr(`${path} is written`);
   }
 }
 

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { literal } from '../../reports/regression-test.ts';
 import { usageError } from '../../runs/input-error.ts';
-import { packaged } from '../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../runs/inputs/examples.ts';
 import { writeNewFiles } from '../../runs/store/results.ts';
 import { print } from '../output/terminal.ts';
 
-const starter = (name: string): string => readFileSync(packaged(`starters/hooks/module/${name}`), 'utf8');
+const starter = (name: string): string => readFileSync(pathInPackage(`starters/hooks/module/${name}`), 'utf8');
 
 export function initModule(file = 'hooks.ts'): void {
   const testFile = file.replace(/\.m?ts$/, '.test$&');

@@ -21,10 +21,11 @@ function isReadAsCommonJs(file: string): boolean {
 }
 
 /** The default name of a starter that is one file: `sink.ts` becomes `sink.mts` where Node needs that ending. */
-export const nameForNode = (file: string): string => (isReadAsCommonJs(file) ? file.replace(/ts$/, 'mts') : file);
+export const fileNameThatNodeRuns = (file: string): string =>
+  isReadAsCommonJs(file) ? file.replace(/ts$/, 'mts') : file;
 
 /** The lines that tell the user what to change before `node` can run the file. */
-export const stepsBeforeNode = (file: string): readonly string[] =>
+export const adviceForCommonJs = (file: string): readonly string[] =>
   isReadAsCommonJs(file)
     ? [`npm pkg set type=module    # or run ${file} with tsx, if your package must stay CommonJS`]
     : [];

@@ -7,16 +7,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { usageError } from '../../runs/input-error.ts';
-import { packaged } from '../../runs/inputs/examples.ts';
-import { refuseIdle } from '../../runs/library/given.ts';
+import { pathInPackage } from '../../runs/inputs/examples.ts';
+import { refuseOptionsWithoutEffect } from '../../runs/library/given.ts';
 import type { ModelOptions } from '../../runs/library/tester.ts';
 import { DEFAULT_ROLE, ROLES } from '../../runs/roles.ts';
 import { writeNewFiles } from '../../runs/store/results.ts';
-import { roleIn } from '../options/role.ts';
+import { splitOffRole } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
-import { SKELETONS } from './adapters.ts';
+import { STARTERS_FROM_MODELS } from './adapters.ts';
 import { initModule } from './init-module.ts';
-import { nameForNode, stepsBeforeNode } from './init-names.ts';
+import { adviceForCommonJs, fileNameThatNodeRuns } from './init-names.ts';
 
 /** The roles that have a starter. For the others, an error names an example to copy from. */
 const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
@@ -24,7 +24,10 @@ const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).lengt
 export function initCommand(): Command {
   return new Command('init')
     .usage('[options] [role] <language> [file]')
-    .argument('[role]', `what to write: ${[...WITH_STARTERS, ...SKELETONS.keys()].join(', ')} (default: sink)`)
+    .argument(
+      '[role]',
+      `what to write: ${[...WITH_STARTERS, ...STARTERS_FROM_MODELS.keys()].join(', ')} (default: sink)`,
+    )
     .argument(
       '[language]',
       'python or typescript; for hooks also go or java; for a party also go; for saga also dbos, restate or temporal',
@@ -58,13 +61,13 @@ Examples:
         const words = [first, second, third];
         if (module && (first !== 'hooks' || second !== 'typescript'))
           throw usageError('--module is only for `finality init hooks typescript`');
-        const writeSkeleton = await SKELETONS.get(first)?.();
+        const writeSkeleton = await STARTERS_FROM_MODELS.get(first)?.();
         if (writeSkeleton !== undefined) return writeSkeleton(second, third, options);
-        refuseIdle(options, 'a starter that is no party', () => true);
+        refuseOptionsWithoutEffect(options, 'a starter that is no party', () => true);
         if (module) return initModule(third);
         if (words[0] === 'effects')
           throw usageError('there is no starter for effects', '`finality test effects --help` shows a file to copy.');
-        const { role, rest } = roleIn(words, ['language', 'file'], true);
+        const { role, rest } = splitOffRole(words, ['language', 'file'], true);
         const [language = '', given] = rest;
         const { name, starters } = role;
         const starter = Object.hasOwn(starters, language) ? starters[language] : undefined;
@@ -76,16 +79,17 @@ Examples:
           );
         }
         const file =
-          given ?? (starter.beside === undefined ? nameForNode(basename(starter.file)) : basename(starter.file));
+          given ??
+          (starter.beside === undefined ? fileNameThatNodeRuns(basename(starter.file)) : basename(starter.file));
         /** `beside` lists further files that go into the same folder. In `run` and `build`, FILE stands for the new file. */
         const others = (starter.beside ?? []).map((each) => [each, join(dirname(file), basename(each))] as const);
         const missing = others.filter(([from, to]) => !isCopy(from, to));
         const copies = [[starter.file, file] as const, ...missing];
-        writeNewFiles(copies.map(([from, to]) => [to, readFileSync(packaged(`starters/${from}`), 'utf8')]));
+        writeNewFiles(copies.map(([from, to]) => [to, readFileSync(pathInPackage(`starters/${from}`), 'utf8')]));
         const target = starter.run.replace('FILE', file);
         const as = target.startsWith('hooks:') ? DEFAULT_ROLE.name : name;
         const next = [
-          ...stepsBeforeNode(file),
+          ...adviceForCommonJs(file),
           ...(starter.needs === undefined ? [] : [`npm install ${starter.needs.join(' ')}`]),
           ...(starter.build === undefined ? [] : [starter.build.replace('FILE', file)]),
           `${as === DEFAULT_ROLE.name ? 'finality doctor' : `finality doctor ${as}`} ${target}`,
@@ -99,4 +103,4 @@ Examples:
 
 /** Whether the file already has the starter's content. Two starters may share a file, which is then not written again. */
 const isCopy = (starter: string, file: string): boolean =>
-  existsSync(file) && readFileSync(file).equals(readFileSync(packaged(`starters/${starter}`)));
+  existsSync(file) && readFileSync(file).equals(readFileSync(pathInPackage(`starters/${starter}`)));

@@ -11,13 +11,13 @@ import type { CommandOutputOptions } from '../output/conclude.ts';
 import type { Exploration } from './explore/exploration.ts';
 import type { OpenedFailure } from './explore/failure-origin.ts';
 
-export interface Explorer {
+export interface ExploreAdapter {
   /** Builds the exploration of a model's file. `options` has only those that the user has typed. */
   exploration(file: string, options: { readonly children?: string }): Exploration | undefined;
   /** Opens a path that the model checker has saved. */
-  openedWalk(system: System, saved: SavedPath): OpenedFailure | undefined;
+  openSavedPath(system: System, saved: SavedPath): OpenedFailure | undefined;
   /** Opens a failure that the simulator has saved. */
-  openedRun(system: System, failure: SavedRunFailure<unknown, AnyScenario>): OpenedFailure | undefined;
+  openSavedRun(system: System, failure: SavedRunFailure<unknown, AnyScenario>): OpenedFailure | undefined;
 }
 
 /** A model that `draft show` shows whole, and not as a change of the reference. */
@@ -34,7 +34,7 @@ export interface ShownModel {
 
 /** The adapter for each command. */
 export interface KindAdapter {
-  readonly explore: Explorer;
+  readonly explore: ExploreAdapter;
   show(name: string): ShownModel | undefined;
   /** Returns the exit code. `isPatient` is true if the user has given `--max-states`. */
   mutate(

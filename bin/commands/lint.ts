@@ -7,14 +7,14 @@ import { Command } from 'commander';
 import { COMPOSITE_LINT } from '../../runs/kinds/composite.ts';
 import { modelKindOf } from '../../runs/kinds/index.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
-import { withReporting } from '../options/shared-options.ts';
-import { concludeLint, type LintOptions } from '../output/conclude-lint.ts';
+import { withReportOptions } from '../options/shared-options.ts';
+import { type LintOptions, storeAndPrintLint } from '../output/conclude-lint.ts';
 
 export function lintCommand(): Command {
   const command = new Command('lint')
     .argument('<file>', 'composite document, or a workflow (*.workflow.json)')
     .option('--draft <name>', 'readings to hold it to: reference or published, then +switch=value', 'reference');
-  return withReporting(command)
+  return withReportOptions(command)
     .addHelpText(
       'after',
       `
@@ -29,6 +29,6 @@ Examples:
     .action((file: string, options: LintOptions & { readonly draft: string }) => {
       refuseOverwriting(file, options);
       const { findings, draft } = (modelKindOf(file).lint ?? COMPOSITE_LINT).check(file, options.draft);
-      process.exitCode = concludeLint({ file, findings }, draft, options);
+      process.exitCode = storeAndPrintLint({ file, findings }, draft, options);
     });
 }

@@ -23,7 +23,7 @@ import { ALL_LINT_RULES } from '../../runs/kinds/index.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { FAULTS, whyNotSimulated } from '../../sims/composite/faults.ts';
-import { formOf } from '../../sims/systems/composite/model-checked/allow-option.ts';
+import { allowItemSyntax } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { WITNESSES } from '../../sims/systems/composite/witnesses.ts';
 import { DELEGATION_FAULT_CLASSES, DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
 import { print } from '../output/terminal.ts';
@@ -214,7 +214,7 @@ function faults() {
     name: row.name,
     about: row.about,
     sim: 'weight' in row ? weightOf(row.weight) : whyNotSimulated(row),
-    verify: 'bound' in row ? formOf(row) : row.notExplored,
+    verify: 'bound' in row ? allowItemSyntax(row) : row.notExplored,
   }));
 }
 

@@ -13,36 +13,41 @@ import { lint } from '../../properties/lint/index.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { MainResult, MutantResult } from '../../properties/results/result.ts';
 import { mainText } from '../../reports/index.ts';
-import { huntMutant } from '../../runs/authors/mutations/single-property.ts';
-import { simulationOf } from '../../runs/authors/verification/campaign.ts';
+import { judgeMutantOnProperty } from '../../runs/authors/mutations/single-property.ts';
+import { runAndJudgeCampaign } from '../../runs/authors/verification/campaign.ts';
 import { checkClaims } from '../../runs/fast-check/claims.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';
-import { MAIL_EXAMPLE, STRICT_EXAMPLE, taskExample } from '../../runs/inputs/examples.ts';
+import { MAIL_EXAMPLE, STRICT_EXAMPLE_PATH, taskExample } from '../../runs/inputs/examples.ts';
 import { proofOf } from '../../runs/library/prove.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { runOf } from '../../runs/review/evidence.ts';
 import { LOST_ABORT } from '../../runs/review/issues.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
-import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
+import { MOST_RUNS, refuseOverwriting, resolveRandomSeed, saveFailures } from '../../runs/store/results.ts';
 import { headerOf } from '../../runs/store/run-header.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { journaled } from '../../sims/run/campaign/block-journal.ts';
-import type { RunJobs } from '../../sims/run/campaign/jobs.ts';
+import type { CampaignJobRunner } from '../../sims/run/campaign/jobs.ts';
 import { searchCampaign } from '../../sims/run/campaign/search-campaign.ts';
 import type { FoundFailure } from '../../sims/run/shrinking/shortest-failures.ts';
 import { type CompositePlan, CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { type Reporting, withReporting, withResume, withWorkers } from '../options/shared-options.ts';
-import { conclude } from '../output/conclude.ts';
-import { withRunner } from '../output/runner.ts';
-import { note, paint } from '../output/terminal.ts';
+import {
+  type ReportingOptions,
+  withReportOptions,
+  withResumeOption,
+  withWorkersOption,
+} from '../options/shared-options.ts';
+import { storeAndPrintReport } from '../output/conclude.ts';
+import { withCommandWorkers } from '../output/runner.ts';
+import { printToStderr, terminalColours } from '../output/terminal.ts';
 
 /** A property passes only if the runs have exercised it this often. */
 export const MAIN_MINIMUM = 1_000;
 /** Each mutant must be caught within this many runs. */
 export const MUTANT_RUNS = 100_000;
 
-interface MainOptions extends Reporting, WorkerOptions {
+interface MainOptions extends ReportingOptions, WorkerOptions {
   readonly runs: string;
   readonly minimum: string;
   readonly seed: string;
@@ -57,7 +62,7 @@ export function mainCommand(): Command {
       String(MAIN_MINIMUM),
     )
     .option('--seed <text>', 'seed, or "random"', '1');
-  return withReporting(withResume(withWorkers(command)))
+  return withReportOptions(withResumeOption(withWorkersOption(command)))
     .addHelpText(
       'after',
       `
@@ -80,17 +85,17 @@ async function main(options: MainOptions): Promise<number> {
   const minimum = integerFrom('--minimum', options.minimum, 1, MOST_RUNS);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
-  const seed = freshSeed(options.seed);
+  const seed = resolveRandomSeed(options.seed);
   const { document: strict, act } = strictExample();
   const plan: CompositePlan = { act, scenarios: MAIN_SCENARIOS, seed };
 
   const recordedPlan = { ...plan, runs, minimum };
-  const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE)], recordedPlan), options);
-  const { fastCheck, searched, hunted, proofs, defect, interrupted } = await withRunner(
+  const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE_PATH)], recordedPlan), options);
+  const { fastCheck, searched, hunted, proofs, defect, interrupted } = await withCommandWorkers(
     workers,
     async ({ runner: pool, stop, show }) => {
       const runner = journaled(pool, run);
-      const searched = await simulationOf(new CompositeSystem(REFERENCE), (system) =>
+      const searched = await runAndJudgeCampaign(new CompositeSystem(REFERENCE), (system) =>
         searchCampaign(runner, system, plan, runs, minimum, {
           inFlight: workers * 2,
           stop,
@@ -115,7 +120,7 @@ async function main(options: MainOptions): Promise<number> {
   );
   const result: MainResult = {
     lint: [
-      { file: named(STRICT_EXAMPLE), findings: lint(strict), expected: 'accepted' },
+      { file: named(STRICT_EXAMPLE_PATH), findings: lint(strict), expected: 'accepted' },
       { file: named(MAIL_EXAMPLE), findings: lint(documentFrom(MAIL_EXAMPLE)), expected: 'refused' },
     ],
     campaign: searched.result,
@@ -124,11 +129,11 @@ async function main(options: MainOptions): Promise<number> {
     proofs,
     ...(defect && { defect }),
   };
-  if (interrupted) note(`interrupted: what is printed covers ${searched.result.runs} of ${runs} runs`);
-  const code = conclude(
+  if (interrupted) printToStderr(`interrupted: what is printed covers ${searched.result.runs} of ${runs} runs`);
+  const code = storeAndPrintReport(
     run,
     { kind: 'main', result, interrupted },
-    () => mainText(result, paint(), options.verbose === true),
+    () => mainText(result, terminalColours(), options.verbose === true),
     options,
   );
   saveFailures([...searched.found, ...hunted.flatMap((each) => each.found)]);
@@ -137,7 +142,7 @@ async function main(options: MainOptions): Promise<number> {
 
 /** Runs each planted bug until it is caught. The mutations with a limit on their counterexample's length (`atMost`) are the planted bugs. */
 async function catchPlantedBugs(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   plan: CompositePlan,
   show: (text: string) => void,
   stop: () => boolean,
@@ -148,7 +153,9 @@ async function catchPlantedBugs(
     mutations.map(async (mutation) => {
       const draft = parseDraft(`reference+${mutation.id}`);
       if (!draft.ok || !isPropertyId(mutation.caughtBy)) throw new Error(`mutation ${mutation.id} cannot be hunted`);
-      const hunted = await huntMutant(runner, draft.value, REFERENCE, plan, mutation.caughtBy, MUTANT_RUNS, { stop });
+      const hunted = await judgeMutantOnProperty(runner, draft.value, REFERENCE, plan, mutation.caughtBy, MUTANT_RUNS, {
+        stop,
+      });
       done++;
       show(`Looking for planted bugs: ${done} of ${mutations.length} done`);
       return hunted;

@@ -3,8 +3,8 @@
  * *units* of a record are its finished cases or blocks of runs, so nothing is run again.
  */
 
-import { problemsOf } from '../../model/json/schema-problems.ts';
-import { jobOfParts, joinShards, type RunHeader } from '../../reports/index.ts';
+import { problemsOfZodIssues } from '../../model/json/schema-problems.ts';
+import { jobOfShards, joinShards, type RunHeader } from '../../reports/index.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { finishTest } from '../../runs/library/test-run.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
@@ -15,11 +15,11 @@ import { checkRelease } from '../../runs/store/migrations/campaign-shards.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { runsFrom } from '../../runs/store/run-file.ts';
-import type { Reporting } from '../options/shared-options.ts';
-import { asCommand, show } from '../output/conclude.ts';
-import { addUpCampaign } from '../output/conclude-campaign.ts';
+import type { ReportingOptions } from '../options/shared-options.ts';
+import { commandLineRunOptions, printOutcome } from '../output/conclude.ts';
+import { reportCampaignFromBlocks } from '../output/conclude-campaign.ts';
 
-export type MergeOptions = Reporting & WorkerOptions;
+export type MergeOptions = ReportingOptions & WorkerOptions;
 
 export async function merge(names: readonly string[], options: MergeOptions): Promise<number> {
   refuseOverwriting(undefined, options);
@@ -42,18 +42,18 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
   const header = { ...whole.header, ...identityOf(parts.map(({ record }) => record.header)) };
   switch (header.kind) {
     case 'campaign':
-      return addUpCampaign(names[0] ?? '', header, units, { ...options, workers });
+      return reportCampaignFromBlocks(names[0] ?? '', header, units, { ...options, workers });
     /** This is a run of `finality test`. Each role has a *tester*, whose `merged` makes one result of the shards' records. */
     case 'conformance': {
       /** For an unknown role, the default tester's schema refuses the plan, and names the place of the role in it. */
       const tester = testerNamed(Object(header.plan).role) ?? DEFAULT_TESTER;
       checkRelease(header);
       const plan = tester.planSchema.safeParse(planWithoutWarningRules(header));
-      if (!plan.success) throw new InputError(names[0] ?? '', problemsOf(plan.error.issues, header.plan));
+      if (!plan.success) throw new InputError(names[0] ?? '', problemsOfZodIssues(plan.error.issues, header.plan));
       const run = new OpenRun(header, options, units);
       const records = parts.map(({ record }) => record);
-      return show(
-        finishTest(run, await tester.merged(plan.data, run, records), { ...options, ...asCommand() }),
+      return printOutcome(
+        finishTest(run, await tester.merged(plan.data, run, records), { ...options, ...commandLineRunOptions() }),
         options,
       );
     }
@@ -67,7 +67,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
  * if it holds for every shard.
  */
 function identityOf(parts: readonly RunHeader[]): Pick<RunHeader, 'job' | 'build'> {
-  const job = jobOfParts(
+  const job = jobOfShards(
     parts.map((part) => part.job),
     currentJob(),
   );

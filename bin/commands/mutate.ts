@@ -8,14 +8,14 @@ import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
 import { MATRIX_IDS, mutationMatrix } from '../../runs/authors/mutations/matrix.ts';
 import { matrixOf } from '../../runs/authors/mutations/matrix-rows.ts';
-import { type Charts, compositeCharts, gateCharts } from '../../runs/authors/omissions/charts.ts';
+import { type ChartsToMutate, compositeCharts, gateCharts } from '../../runs/authors/omissions/charts.ts';
 import { OMISSION_PROPERTIES, omissionRows } from '../../runs/authors/omissions/omissions.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { draftFrom, integerFrom, specialisedDraftFrom } from '../../runs/inputs/documents.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
-import { refuseIdle } from '../../runs/library/given.ts';
+import { refuseOptionsWithoutEffect } from '../../runs/library/given.ts';
 import { workersFrom } from '../../runs/library/work.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
@@ -24,13 +24,13 @@ import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { idsElsewhereText, idsFrom } from '../options/row-ids.ts';
-import { typed, withReporting, withWorkers } from '../options/shared-options.ts';
-import { conclude } from '../output/conclude.ts';
-import { withRunner } from '../output/runner.ts';
-import { note, paint } from '../output/terminal.ts';
-import { firstAnswer } from './adapters.ts';
-import { examplesFor, type SimulationOptions, simulateMutations } from './mutation-table.ts';
+import { parseOnlyIds, uncoveredIdsLine } from '../options/row-ids.ts';
+import { explicitOptions, withReportOptions, withWorkersOption } from '../options/shared-options.ts';
+import { storeAndPrintReport } from '../output/conclude.ts';
+import { withCommandWorkers } from '../output/runner.ts';
+import { printToStderr, terminalColours } from '../output/terminal.ts';
+import { askAdaptersOfExtras } from './adapters.ts';
+import { examplesToMutate, type SimulationOptions, simulateMutations } from './mutation-table.ts';
 
 interface MutateOptions extends SimulationOptions {
   readonly draft: string;
@@ -66,7 +66,7 @@ export function mutateCommand(): Command {
     new Option('--resume', 'continue a run with the same options that was killed'),
   ];
   for (const option of simulation) command.addOption(option.helpGroup('With --simulate:'));
-  return withReporting(withWorkers(command))
+  return withReportOptions(withWorkersOption(command))
     .addHelpText(
       'after',
       `
@@ -98,9 +98,13 @@ Examples:
     )
     .action(async (file: string | undefined, options: MutateOptions, command: Command) => {
       if (file !== undefined) {
-        refuseIdle(typed(command), "a system or protocol of one's own", (option) => !OPTIONS_FOR_OWN_MODELS.includes(option));
-        const exitCode = await firstAnswer('mutate', (mutateOwn) =>
-          mutateOwn(file, options, 'maxStates' in typed(command)),
+        refuseOptionsWithoutEffect(
+          explicitOptions(command),
+          "a system or protocol of one's own",
+          (option) => !OPTIONS_FOR_OWN_MODELS.includes(option),
+        );
+        const exitCode = await askAdaptersOfExtras('mutate', (mutateOwn) =>
+          mutateOwn(file, options, 'maxStates' in explicitOptions(command)),
         );
         if (exitCode === undefined)
           throw usageError(
@@ -109,7 +113,8 @@ Examples:
         process.exitCode = exitCode;
         return;
       }
-      if (options.simulate !== true) refuseIdle(typed(command), 'a search without --simulate', isOfSimulation);
+      if (options.simulate !== true)
+        refuseOptionsWithoutEffect(explicitOptions(command), 'a search without --simulate', isOfSimulation);
       process.exitCode = await (options.simulate === true
         ? simulateMutations(options)
         : options.omit === true
@@ -135,9 +140,10 @@ async function omit(options: MutateOptions): Promise<number> {
   const plan = { act: plainAct(2, 1), scenarios: MAIN_SCENARIOS, seed: '1' };
   const tasks = GATE_EXAMPLES.map((example) => delegationFrom(taskExample(example)));
   const run = new OpenRun(headerOf('matrix', [], { draft: draft.name, omissions: beginnings ?? 'all', plan }), options);
-  const { result, interrupted } = await withRunner(workers, async ({ runner, stop, show }) => {
+  const { result, interrupted } = await withCommandWorkers(workers, async ({ runner, stop, show }) => {
     const progress = (done: number, of: number) => show(`${done} of ${of} omissions`);
-    const rowsOf = (charts: Charts) => omissionRows(runner, charts, { only, lanes: workers + 1, stop, progress });
+    const rowsOf = (charts: ChartsToMutate) =>
+      omissionRows(runner, charts, { only, lanes: workers + 1, stop, progress });
     const draftWith = (more: string) => draftFrom(`${draft.name}${more}`);
     const rows = [...(await rowsOf(compositeCharts(draftWith, plan))), ...(await rowsOf(gateCharts(tasks)))];
     const result = matrixOf(draft.name, OMISSION_PROPERTIES, rows);
@@ -148,16 +154,16 @@ async function omit(options: MutateOptions): Promise<number> {
       `--only ${options.only}: no chart has a piece of that name; \`finality mutate --omit --only child\` names those of the child`,
     );
   const report = { kind: 'matrix', result, interrupted } as const;
-  return conclude(run, report, () => mutationMatrixText(result, paint()), options);
+  return storeAndPrintReport(run, report, () => mutationMatrixText(result, terminalColours()), options);
 }
 
 async function mutate(options: MutateOptions): Promise<number> {
-  const ids = idsFrom(options.only, MATRIX_IDS);
+  const ids = parseOnlyIds(options.only, MATRIX_IDS);
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const draft = specialisedDraftFrom(options.draft);
-  const examples = examplesFor('1');
+  const examples = examplesToMutate('1');
   /** `draftWith` appends a suffix such as `+M-17` to this name. For a draft file the name is its path, since its machines are made anew for every mutation. */
   const named = draft.written === undefined ? draft.name : options.draft;
   const known = new Map([['', draft]]);
@@ -169,7 +175,7 @@ async function mutate(options: MutateOptions): Promise<number> {
   const asked = { draft: draft.name, written: draftDigestOf(new CompositeSystem(draft)), ids, mostStates };
   const run = new OpenRun(headerOf('matrix', filesOfOptions(options), asked), options);
   const started = performance.now();
-  const { result, interrupted } = await withRunner(workers, async ({ runner, stop, show }) => {
+  const { result, interrupted } = await withCommandWorkers(workers, async ({ runner, stop, show }) => {
     const result = await mutationMatrix(runner, draftWith, examples, ids, {
       mostStates,
       lanes: workers + 1,
@@ -178,13 +184,14 @@ async function mutate(options: MutateOptions): Promise<number> {
     });
     return { result, interrupted: stop() };
   });
-  if (interrupted) note(`interrupted: ${result.rows.length + result.controls.length} of ${ids.length} rows are judged`);
-  else note(`judged in ${((performance.now() - started) / 1000).toFixed(1)} s`);
+  if (interrupted)
+    printToStderr(`interrupted: ${result.rows.length + result.controls.length} of ${ids.length} rows are judged`);
+  else printToStderr(`judged in ${((performance.now() - started) / 1000).toFixed(1)} s`);
   const report = { kind: 'matrix', result, interrupted } as const;
   const text = () =>
     [
-      mutationMatrixText(result, paint()),
-      ...(options.only === undefined ? [idsElsewhereText('finality mutate')] : []),
+      mutationMatrixText(result, terminalColours()),
+      ...(options.only === undefined ? [uncoveredIdsLine('finality mutate')] : []),
     ].join('\n');
-  return conclude(run, report, text, options);
+  return storeAndPrintReport(run, report, text, options);
 }

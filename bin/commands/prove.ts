@@ -5,8 +5,13 @@
 import { Command, Option } from 'commander';
 import { CROSS_CHECK_RUNS, MAX_VIEWS, prove } from '../../runs/library/prove.ts';
 import type { ProveOptions } from '../../runs/library/prove-options.ts';
-import { type Reporting, typed, withReporting, withWarningRules } from '../options/shared-options.ts';
-import { runAndShow } from '../output/conclude.ts';
+import {
+  explicitOptions,
+  type ReportingOptions,
+  withReportOptions,
+  withWarningOptions,
+} from '../options/shared-options.ts';
+import { runAndPrintOutcome } from '../output/conclude.ts';
 
 export function proveCommand(): Command {
   const command = new Command('prove')
@@ -32,7 +37,7 @@ export function proveCommand(): Command {
       'also write the transition tables of the machines, for an independent checker (docs/reference/tables.md)',
     )
     .option('--despite-lint', 'go on if the lint refuses the document');
-  return withReporting(withWarningRules(command))
+  return withReportOptions(withWarningOptions(command))
     .addHelpText(
       'after',
       `
@@ -55,7 +60,9 @@ Examples:
   finality prove trip.ts                                   # a protocol of your own, for any number of participants`,
     )
     .action(async (document: string | undefined) => {
-      const options = typed<ProveOptions & Reporting>(command);
-      await runAndShow(options, (own) => prove({ ...options, ...own, ...(document !== undefined && { document }) }));
+      const options = explicitOptions<ProveOptions & ReportingOptions>(command);
+      await runAndPrintOutcome(options, (own) =>
+        prove({ ...options, ...own, ...(document !== undefined && { document }) }),
+      );
     });
 }

@@ -3,11 +3,11 @@
  * real program, and any other against the current model.
  */
 import { Command } from 'commander';
-import { refuseIdle } from '../../runs/library/given.ts';
+import { refuseOptionsWithoutEffect } from '../../runs/library/given.ts';
 import { type ReplayOptions, replay } from '../../runs/library/replay.ts';
 import { replaySchedule, testerOfFailure } from '../../runs/library/replay-schedule.ts';
-import { type Reporting, withReporting } from '../options/shared-options.ts';
-import { asCommand, runAndShow, show } from '../output/conclude.ts';
+import { type ReportingOptions, withReportOptions } from '../options/shared-options.ts';
+import { commandLineRunOptions, printOutcome, runAndPrintOutcome } from '../output/conclude.ts';
 import { print } from '../output/terminal.ts';
 
 export function replayCommand(): Command {
@@ -16,7 +16,7 @@ export function replayCommand(): Command {
     .option('--draft <name>', 'judge the same schedule under another draft; for your own system, its file')
     .option('--full', 'print every stimulus and what followed, not only registry steps')
     .option('--trace', 'print the whole trace as NDJSON, for `finality check`');
-  return withReporting(command)
+  return withReportOptions(command)
     .addHelpText(
       'after',
       `
@@ -29,13 +29,18 @@ Examples:
   finality replay ./I2-0123456789.json --full
   finality replay I2-0123456789 --trace | finality check -`,
     )
-    .action(async (failure: string, options: ReplayOptions & Reporting & { readonly trace?: boolean }) => {
+    .action(async (failure: string, options: ReplayOptions & ReportingOptions & { readonly trace?: boolean }) => {
       const tester = testerOfFailure(failure);
       if (tester !== undefined) {
-        refuseIdle(options, 'a schedule of finality test', (name) => ['draft', 'full', 'trace'].includes(name));
-        return void (await runAndShow(options, (own) => replaySchedule(tester, failure, { ...options, ...own })));
+        refuseOptionsWithoutEffect(options, 'a schedule of finality test', (name) =>
+          ['draft', 'full', 'trace'].includes(name),
+        );
+        return void (await runAndPrintOutcome(options, (own) =>
+          replaySchedule(tester, failure, { ...options, ...own }),
+        ));
       }
-      if (options.trace !== true) return void show(await replay(failure, { ...options, ...asCommand() }), options);
+      if (options.trace !== true)
+        return void printOutcome(await replay(failure, { ...options, ...commandLineRunOptions() }), options);
       const { trace, exitCode } = await replay(failure, options.draft === undefined ? {} : { draft: options.draft });
       process.exitCode = exitCode;
       print(trace.join('\n'));

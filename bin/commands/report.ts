@@ -5,18 +5,25 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { formatted, formattedTogether, isMerged, PLAIN, RUN_FORMATS, type RunFormat } from '../../reports/index.ts';
+import {
+  formatted,
+  formattedTogether,
+  isMerged,
+  NO_COLOURS,
+  RUN_FORMATS,
+  type RunFormat,
+} from '../../reports/index.ts';
 import { clausesOf, clauseText, meaningOf } from '../../runs/clause-text.ts';
-import { writeWhole } from '../../runs/files.ts';
+import { writeAtomically } from '../../runs/files.ts';
 import { inputsOf } from '../../runs/fingerprints/asked-files.ts';
 import { isFolder } from '../../runs/fingerprints/target-files.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
 import { type KeptRun, runsFrom } from '../../runs/store/run-file.ts';
 import { envelopePath } from '../../runs/store/run-folders.ts';
-import { inRepository } from '../output/ci.ts';
-import { asWorkflowCommands } from '../output/runner-log.ts';
-import { paint, print } from '../output/terminal.ts';
+import { withRepositoryPaths } from '../output/ci.ts';
+import { allowingGitHubCommands } from '../output/runner-log.ts';
+import { print, terminalColours } from '../output/terminal.ts';
 
 interface ReportOptions {
   readonly format: RunFormat;
@@ -74,10 +81,13 @@ function report(names: readonly string[], { format, output, verbose: isVerbose =
   /** A shard alone is not judged, so it would be an error beside the whole that it was merged into. */
   const runs = given
     .filter((run) => !isMerged(run, given))
-    .map(({ record, envelope }) => ({ record: FORMATS_WITH_PATHS.test(format) ? inRepository(record) : record, envelope }));
+    .map(({ record, envelope }) => ({
+      record: FORMATS_WITH_PATHS.test(format) ? withRepositoryPaths(record) : record,
+      envelope,
+    }));
   /** The formats are pure functions, so they are given the colours, the look-ups in the registry of clauses, and the assets of a page. */
   const formatHelpers = {
-    paint: output === undefined ? paint() : PLAIN,
+    paint: output === undefined ? terminalColours() : NO_COLOURS,
     isVerbose,
     clauseText,
     clausesOf,
@@ -86,10 +96,12 @@ function report(names: readonly string[], { format, output, verbose: isVerbose =
   };
   const [only] = names.length > 1 || names.some(isFolder) ? [] : runs;
   const text =
-    only === undefined ? formattedTogether(format, runs, formatHelpers) : formatted(format, only.record, only.envelope, formatHelpers);
-  if (output === undefined && format === 'annotations') asWorkflowCommands(() => print(text));
+    only === undefined
+      ? formattedTogether(format, runs, formatHelpers)
+      : formatted(format, only.record, only.envelope, formatHelpers);
+  if (output === undefined && format === 'annotations') allowingGitHubCommands(() => print(text));
   else if (output === undefined) print(text);
-  else orThrow(output, writeWhole(output, text.endsWith('\n') ? text : `${text}\n`));
+  else orThrow(output, writeAtomically(output, text.endsWith('\n') ? text : `${text}\n`));
 }
 
 function refuseInputAsOutput(output: string, runs: readonly KeptRun[]): void {

@@ -3,9 +3,9 @@ import { Command } from 'commander';
 import { difference, differenceJson, differenceText, tableText } from '../../reports/index.ts';
 import { exitCodeOfDifference } from '../../runs/exit-code.ts';
 import { readRun, runFrom } from '../../runs/store/run-file.ts';
-import { runName, runsKept } from '../../runs/store/run-folders.ts';
-import { withReporting, withWorkers } from '../options/shared-options.ts';
-import { paint, print } from '../output/terminal.ts';
+import { runName, storedRecordPaths } from '../../runs/store/run-folders.ts';
+import { withReportOptions, withWorkersOption } from '../options/shared-options.ts';
+import { print, terminalColours } from '../output/terminal.ts';
 import type { MergeOptions } from './merged-parts.ts';
 
 interface JsonOption {
@@ -35,7 +35,7 @@ Examples:
     )
     .action((before: string, after: string, { json }: JsonOption) => {
       const differences = difference(runFrom(before).record, runFrom(after).record);
-      print(json === true ? differenceJson(differences) : differenceText(differences, paint()));
+      print(json === true ? differenceJson(differences) : differenceText(differences, terminalColours()));
       process.exitCode = exitCodeOfDifference(differences);
     });
   return new Command('runs')
@@ -52,7 +52,7 @@ function mergeCommand(): Command {
   const command = new Command('merge')
     .description('merge the parts of one run (--shard) into the report that one machine would have given')
     .argument('<parts...>', 'records of all parts: files, folders of records, or names under .finality/runs');
-  return withReporting(withWorkers(command))
+  return withReportOptions(withWorkersOption(command))
     .addHelpText(
       'after',
       `
@@ -74,7 +74,7 @@ Examples:
 
 /** In a row, `came` is the run's conclusion, and `about` has the first two facts that its record lists. A run that was killed has no `end`. */
 function listRuns(json: boolean): void {
-  const runs = runsKept().map((path) => {
+  const runs = storedRecordPaths().map((path) => {
     const read = readRun(path);
     if (!read.ok) return { name: runName(path), kind: 'unreadable', came: read.problems[0]?.reason ?? '', about: '' };
     const { header, about, end } = read.value;

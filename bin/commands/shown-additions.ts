@@ -6,24 +6,24 @@
 
 import type { Draft } from '../../model/composite/draft.ts';
 import { chartOf, LOG_CLIENT } from '../../model/composite/generic-part.ts';
-import { CHARTS, type ChartName, MACHINES, machineOf } from '../../model/composite/machines.ts';
-import type { RoleSource } from '../../model/machine/closed-machine.ts';
+import { type ChartName, EDITABLE_CHART_NAMES, MACHINE_KINDS, machineOf } from '../../model/composite/machines.ts';
+import type { ChartOrTable } from '../../model/machine/complete-table.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { modelPropertiesOf } from '../../model/system/claims.ts';
 import type { RoleDefinition } from '../../model/system/definition.ts';
 
 /** A machine to draw: a table, or an XState machine as the user wrote it. A machine whose messages carry arbitrary data has no table. */
-export type Source = RoleSource | RoleDefinition['machine'];
+export type DrawableMachine = ChartOrTable | RoleDefinition['machine'];
 
-export const isWritten = (source: Source): source is RoleDefinition['machine'] => 'root' in source;
+export const isXStateMachine = (source: DrawableMachine): source is RoleDefinition['machine'] => 'root' in source;
 
-export function ownChartsOf({ written, open }: Draft): readonly ChartName[] {
+export function editedChartNamesOf({ written, open }: Draft): readonly ChartName[] {
   const own = { ...written?.machines, ...written?.starts, ...open?.charts };
-  return CHARTS.filter((name) => name in own);
+  return EDITABLE_CHART_NAMES.filter((name) => name in own);
 }
 
 /** If the first or last child has its own chart, all children share one table, and `starts` has the first state of each. This splits that table again. */
-function childrenOf(draft: Draft): readonly (readonly [string, Source])[] {
+function childrenOf(draft: Draft): readonly (readonly [string, DrawableMachine])[] {
   const { starts, machines } = draft.written ?? {};
   const all = machines?.child;
   if (starts === undefined || all === undefined) return [['child', machineOf(draft, 'child')]];
@@ -31,21 +31,24 @@ function childrenOf(draft: Draft): readonly (readonly [string, Source])[] {
   return parts.map(([name, from], index) => {
     const states = [...all.states.keys()].slice(from, parts[index + 1]?.[1]);
     const definition = name === 'child' ? all.definition : all.others?.[name];
-    return [name, { ...new MachineTable(all).partFrom(states), ...(definition && { definition }) }];
+    return [name, { ...new MachineTable(all).subTableOfStates(states), ...(definition && { definition }) }];
   });
 }
 
-export function sourcesOf(draft: Draft): ReadonlyMap<string, Source> {
+export function drawableMachinesOf(draft: Draft): ReadonlyMap<string, DrawableMachine> {
   const { open, written } = draft;
   if (open === undefined || written?.isOpen !== true)
     return new Map(
-      MACHINES.flatMap((kind) => (kind === 'child' ? childrenOf(draft) : [[kind, machineOf(draft, kind)] as const])),
+      MACHINE_KINDS.flatMap((kind) =>
+        kind === 'child' ? childrenOf(draft) : [[kind, machineOf(draft, kind)] as const],
+      ),
     );
-  const names = CHARTS.filter(
+  const names = EDITABLE_CHART_NAMES.filter(
     (name) =>
-      name in open.charts || (MACHINES.some((kind) => kind === name) && !(name === 'log' && LOG_CLIENT in open.roles)),
+      name in open.charts ||
+      (MACHINE_KINDS.some((kind) => kind === name) && !(name === 'log' && LOG_CLIENT in open.roles)),
   );
-  return new Map<string, Source>([
+  return new Map<string, DrawableMachine>([
     ...names.map((name) => [name, open.charts[name]?.machine ?? chartOf(draft, name)] as const),
     ...Object.entries(open.roles).map(([role, { machine }]) => [role, machine] as const),
   ]);

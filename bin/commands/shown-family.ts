@@ -4,15 +4,15 @@
  */
 
 import { editedTablesOf, type Family } from '../../model/family/family.ts';
-import { trusted } from '../../model/input.ts';
-import type { RoleSource } from '../../model/machine/closed-machine.ts';
+import { parsedValueOrThrow } from '../../model/input.ts';
+import type { ChartOrTable } from '../../model/machine/complete-table.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { kindRecordedAs } from '../../runs/kinds/index.ts';
 
 /** A family's machines depend on a document. They are shown for a task with one effect, or for the example workflow of an order. */
-export function shownFamily(family: Family, name: string) {
+export function describeFamilyDraft(family: Family, name: string) {
   const act = kindRecordedAs(family.kind).drafts?.shownAct();
   const draft = familyDraftFrom(family, name, [act]);
   const { reference } = family;
@@ -31,9 +31,9 @@ export function shownFamily(family: Family, name: string) {
     const mutations = family.mutations.filter(({ change }) => Object(change)[rule] === value).map(({ id }) => id);
     return [{ rule, value, reference: usual, mutations, clauses }];
   });
-  const own = editedTablesOf(draft, family.needs(act)).machines;
-  const sourceOf = (machine: string): RoleSource => own[machine] ?? family.given(draft, act, machine);
-  const start = draft.written === undefined ? reference : trusted(family.parse(draft.written.from));
+  const own = editedTablesOf(draft, family.cacheKeysOf(act)).machines;
+  const sourceOf = (machine: string): ChartOrTable => own[machine] ?? family.uneditedMachineOf(draft, act, machine);
+  const start = draft.written === undefined ? reference : parsedValueOrThrow(family.parse(draft.written.from));
   return {
     transitions: () => familyChange(family, [start, draft], [act]).transitions,
     name: draft.name,

@@ -3,13 +3,19 @@
  * makes one run. `runs/library/` does the work. Tests pin the help text.
  */
 import { Command, Option } from 'commander';
-import { oneLine } from '../../reports/characters.ts';
+import { sanitizedLine } from '../../reports/characters.ts';
 import type { Count } from '../../runs/inputs/documents.ts';
 import { runOfPlan, type SimulateOptions, simulate, traceOfRun } from '../../runs/library/simulate.ts';
 import { withPlanOptions } from '../options/campaign-plan.ts';
-import { type Reporting, typed, withReporting, withResume, withWorkers } from '../options/shared-options.ts';
-import { runAndShow } from '../output/conclude.ts';
-import { note, print } from '../output/terminal.ts';
+import {
+  explicitOptions,
+  type ReportingOptions,
+  withReportOptions,
+  withResumeOption,
+  withWorkersOption,
+} from '../options/shared-options.ts';
+import { runAndPrintOutcome } from '../output/conclude.ts';
+import { print, printToStderr } from '../output/terminal.ts';
 
 /** These options are about many runs or their result, and would do nothing for a single run. */
 const NOT_FOR_A_TRACE = [
@@ -29,7 +35,7 @@ const NOT_FOR_A_TRACE = [
 ];
 
 export function simCommand(): Command {
-  const command = withWorkers(withPlanOptions(new Command('sim')))
+  const command = withWorkersOption(withPlanOptions(new Command('sim')))
     .option(
       '--time-budget <time>',
       'start no more runs after this time, for example 90s, 10m or 2h; --runs still limits',
@@ -46,7 +52,7 @@ export function simCommand(): Command {
         'seed',
       ]),
     );
-  return withReporting(withResume(command))
+  return withReportOptions(withResumeOption(command))
     .addHelpText(
       'after',
       `
@@ -77,12 +83,17 @@ Examples:
   finality sim examples/workflows/order-payment-shipment.workflow.json --draft saga-reference+M-80    # timeouts as failures`,
     )
     .action(async (file: string) => {
-      const options = typed<SimulateOptions & Reporting & { readonly trace?: Count; readonly plan?: string }>(command);
+      const options = explicitOptions<
+        SimulateOptions & ReportingOptions & { readonly trace?: Count; readonly plan?: string }
+      >(command);
       if (options.plan !== undefined) {
         const { lines, exitCode } = runOfPlan(file, options.plan, options);
         process.exitCode = exitCode;
-        print(lines.map(oneLine).join('\n'));
+        print(lines.map(sanitizedLine).join('\n'));
       } else if (options.trace !== undefined) print(traceOfRun(file, options.trace, options).join('\n'));
-      else await runAndShow(options, (own) => simulate(file, { ...options, ...own, onFirstFailure: note }));
+      else
+        await runAndPrintOutcome(options, (own) =>
+          simulate(file, { ...options, ...own, onFirstFailure: printToStderr }),
+        );
     });
 }

@@ -68,7 +68,7 @@ not be used; 64 usage; 70 our own fault; 130 interrupted (Ctrl-C prints what was
 
 const roleLines = (areExtras: boolean): string =>
   Object.entries(ROLES)
-    .filter(([name]) => isSink(name) !== areExtras && testerNamed(name) !== undefined)
+    .filter(([name]) => isSinkOrHooksRole(name) !== areExtras && testerNamed(name) !== undefined)
     .map(([name, { about }]) => `  ${name.padEnd(13)}${about}`)
     .join('\n');
 
@@ -160,7 +160,7 @@ Examples:
 const USUAL_FOR_SINKS =
   /^(case|failFast|acceptWarnings|level|powerLoss|runs|seed|searchOnly|yesSandbox|sources|verbose|html)$/;
 
-export const isSink = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
+export const isSinkOrHooksRole = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
 
 const SEARCH_OPTIONS = /^(runs|depth|seed|searchOnly|schedule|corpus|maxFailures|timeBudget)$/;
 
@@ -171,17 +171,17 @@ function isRefusedBy(role: Role, option: Option): boolean {
   return refusesFlag(role, option.long);
 }
 
-/** Without a role, the help has all options of a sink. A *tester* runs the tests of one role, and `obeys` the options that it has a use for. */
-export function isShown(role: string | undefined, option: Option): boolean {
-  if (isSink(role)) return USUAL_FOR_SINKS.test(option.attributeName());
+/** Without a role, the help has all options of a sink. A *tester* runs the tests of one role, and `acceptsOption` the options that it has a use for. */
+export function isShownInHelp(role: string | undefined, option: Option): boolean {
+  if (isSinkOrHooksRole(role)) return USUAL_FOR_SINKS.test(option.attributeName());
   const tester = testerNamed(role) ?? DEFAULT_TESTER;
   const withContract = roleNamed(tester.name);
   const isRefused = withContract !== undefined && isRefusedBy(withContract, option);
-  return tester.obeys(option.attributeName()) && !isRefused;
+  return tester.acceptsOption(option.attributeName()) && !isRefused;
 }
 
 export function helpFor(role = ''): string {
-  if (isSink(role)) return SINK_HELP;
+  if (isSinkOrHooksRole(role)) return SINK_HELP;
   if (role === 'effects') return EFFECTS_HELP;
   if (role === 'party') return PARTY_HELP;
   const own = Object.hasOwn(ROLES, role) ? ROLES[role] : undefined;

@@ -6,23 +6,28 @@
 
 import { Command, Help, Option } from 'commander';
 import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.ts';
-import { oneLine } from '../../reports/index.ts';
-import { FAILURES, logPath } from '../../runs/files.ts';
+import { sanitizedLine } from '../../reports/index.ts';
+import { FAILURES_FOLDER, logPath } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { type CaseLog, logText } from '../../runs/library/conformance.ts';
 import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
-import { refuseIdle } from '../../runs/library/given.ts';
+import { refuseOptionsWithoutEffect } from '../../runs/library/given.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
 import { DEFAULT_MAX_STATES, type Tester } from '../../runs/library/tester.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
 import { isUnwritten } from '../../runs/store/results.ts';
-import { roleIn } from '../options/role.ts';
-import { type Reporting, setOption, withReporting, withWarningRules } from '../options/shared-options.ts';
-import { runAndShow } from '../output/conclude.ts';
-import { note } from '../output/terminal.ts';
-import { helpFor, isShown, isSink } from './test-help.ts';
+import { splitOffRole } from '../options/role.ts';
+import {
+  type ReportingOptions,
+  setParameterOption,
+  withReportOptions,
+  withWarningOptions,
+} from '../options/shared-options.ts';
+import { runAndPrintOutcome } from '../output/conclude.ts';
+import { printToStderr } from '../output/terminal.ts';
+import { helpFor, isShownInHelp, isSinkOrHooksRole } from './test-help.ts';
 
-interface TestOptions extends ConformanceOptions, Reporting {
+interface TestOptions extends ConformanceOptions, ReportingOptions {
   readonly seed?: string;
   readonly schedule?: string;
   readonly case?: readonly string[];
@@ -83,7 +88,7 @@ export function testCommand(): Command {
     .option('--workflow <file>', 'for a saga: search the steps of this workflow document')
     .optionsGroup('For a party:')
     .option('--system <file>', 'the system that is its model')
-    .addOption(setOption())
+    .addOption(setParameterOption())
     .option('--as <role>', 'the role of that system which the target implements')
     .option('--max-states <n>', `a larger model is tested on seeded runs (default: ${DEFAULT_MAX_STATES})`)
     .optionsGroup('For effects:')
@@ -114,13 +119,13 @@ export function testCommand(): Command {
     .option('--sources <files...>', 'files and folders that the target consists of, if its command does not name them')
     .option('--shard <i/n>', 'do only part i of n; `finality runs merge` puts the parts together')
     .option('--resume', 'continue a run with the same options that was killed, if the target is unchanged');
-  return withReporting(
-    withWarningRules(command, IN_CI),
+  return withReportOptions(
+    withWarningOptions(command, IN_CI),
     "print every step, cause and clause, and the target's log and messages of each failed case",
   )
     .configureHelp({
-      visibleArguments: (self) => (isSink(self.args[0]) ? [] : new Help().visibleArguments(self)),
-      visibleOptions: (self) => new Help().visibleOptions(self).filter((option) => isShown(self.args[0], option)),
+      visibleArguments: (self) => (isSinkOrHooksRole(self.args[0]) ? [] : new Help().visibleArguments(self)),
+      visibleOptions: (self) => new Help().visibleOptions(self).filter((option) => isShownInHelp(self.args[0], option)),
     })
     .addHelpText('after', () => helpFor(command.args[0]))
     .action(async (first: string | undefined, second: string | undefined) => {
@@ -129,10 +134,10 @@ export function testCommand(): Command {
       const options: TestOptions = Object.fromEntries(
         Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) !== 'default'),
       );
-      refuseIdle(options, `the role ${tester.name}`, (name) => !tester.obeys(name));
+      refuseOptionsWithoutEffect(options, `the role ${tester.name}`, (name) => !tester.acceptsOption(name));
       const { case: cases, header: headers = [], ...others } = options;
       const asked = { ...others, ...(cases && { cases }), headers };
-      const { logs = [] } = await runAndShow(options, (own) => tester.test(target, { ...asked, ...own }));
+      const { logs = [] } = await runAndPrintOutcome(options, (own) => tester.test(target, { ...asked, ...own }));
       if (logs.length > 0) printLogs(logs, options.verbose === true);
     });
 }
@@ -145,7 +150,7 @@ function testerIn(first: string | undefined, second: string | undefined): readon
   if (named?.name === 'party' && second === undefined)
     throw usageError('finality test party needs a target', 'Give stdio:"COMMAND" or module:FILE.');
   if (named !== undefined && second !== undefined) return [named, second];
-  return [DEFAULT_TESTER, roleIn([first, second], ['target']).rest[0] ?? ''];
+  return [DEFAULT_TESTER, splitOffRole([first, second], ['target']).rest[0] ?? ''];
 }
 
 /** Prints up to three different last lines of the target's logs. It then prints the whole logs, or says where to find them. */
@@ -153,11 +158,13 @@ function printLogs(logs: readonly CaseLog[], isVerbose: boolean): void {
   const ends = logs.map(({ id, log }) => ({ id, last: log.trimEnd().split('\n').at(-1) ?? '' }));
   const distinct = ends.filter(({ last }, at) => last !== '' && ends.findIndex((each) => each.last === last) === at);
   for (const { id, last } of distinct.slice(0, 3))
-    note(`in ${id} the log of the target ends with: ${oneLine(last).slice(0, 300)}`);
-  if (isVerbose) for (const each of logs) note(`\n${each.id}\n${logText(each).split('\n').map(oneLine).join('\n')}`);
-  else if (logs.some(({ id }) => isUnwritten(logPath(id)))) note('--verbose prints the log and messages of each case');
+    printToStderr(`in ${id} the log of the target ends with: ${sanitizedLine(last).slice(0, 300)}`);
+  if (isVerbose)
+    for (const each of logs) printToStderr(`\n${each.id}\n${logText(each).split('\n').map(sanitizedLine).join('\n')}`);
+  else if (logs.some(({ id }) => isUnwritten(logPath(id))))
+    printToStderr('--verbose prints the log and messages of each case');
   else
-    note(
-      `log and messages of ${logs.length} ${logs.length === 1 ? 'case' : 'cases'} are in ${FAILURES}; --verbose prints them`,
+    printToStderr(
+      `log and messages of ${logs.length} ${logs.length === 1 ? 'case' : 'cases'} are in ${FAILURES_FOLDER}; --verbose prints them`,
     );
 }

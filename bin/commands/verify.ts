@@ -4,7 +4,7 @@
  */
 
 import { Command, Option } from 'commander';
-import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../runs/inputs/examples.ts';
 import { MODEL_KINDS } from '../../runs/kinds/index.ts';
 import { verify } from '../../runs/library/verify.ts';
 import {
@@ -13,10 +13,16 @@ import {
   SYSTEM_RUNS,
   type VerifyOptions,
 } from '../../runs/library/verify-options.ts';
-import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
-import { type Reporting, setOption, typed, withReporting, withWarningRules } from '../options/shared-options.ts';
+import { ALLOW_OPTION_HELP, withModelCheckerOptions } from '../options/exploration-options.ts';
+import {
+  explicitOptions,
+  type ReportingOptions,
+  setParameterOption,
+  withReportOptions,
+  withWarningOptions,
+} from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';
-import { runAndShow } from '../output/conclude.ts';
+import { runAndPrintOutcome } from '../output/conclude.ts';
 
 export function verifyCommand(): Command {
   const subject = new Command('verify')
@@ -25,8 +31,8 @@ export function verifyCommand(): Command {
       'composite document, delegated task (*.task.json), workflow (*.workflow.json) or your system (*.ts); default: the strict example, with three children',
     )
     .option('--draft <name>', 'reference or published, then +switch=value or +M-nn; or a file', 'reference')
-    .addOption(setOption());
-  const command = withExploration(subject, DEFAULTS.allow)
+    .addOption(setParameterOption());
+  const command = withModelCheckerOptions(subject, DEFAULTS.allow)
     .addOption(
       new Option(
         '--order <by>',
@@ -50,11 +56,11 @@ export function verifyCommand(): Command {
     .option('--deadlock', 'for your own system: fail if a party may wait for ever (default: a warning)')
     .option('--runs <n>', 'seeded runs for properties that need a clock or the end of a run', DEFAULTS.runs)
     .option('--without <ids>', 'drop assumptions of Theorem 2: A5, A6, A7, joined by commas');
-  return withReporting(withWarningRules(command))
+  return withReportOptions(withWarningOptions(command))
     .addHelpText(
       'after',
       `
-${ALLOWANCE_HELP}
+${ALLOW_OPTION_HELP}
 
 The search is complete if it saw every reachable state. If it had to stop earlier, the result says why, and no property counts
 as passed. For every violated property the shortest schedule is printed, and saved under .finality/failures for
@@ -94,8 +100,8 @@ Examples:
   finality verify examples/workflows/order-payment-shipment.workflow.json --allow restarts,changes`,
     )
     .action(async (file: string | undefined) => {
-      const options = typed<VerifyOptions & Reporting>(command);
+      const options = explicitOptions<VerifyOptions & ReportingOptions>(command);
       if (file === undefined && Number(options.children) <= 2) tuneForShortSearches();
-      await runAndShow(options, (own) => verify(file ?? STRICT_EXAMPLE, { ...options, ...own }));
+      await runAndPrintOutcome(options, (own) => verify(file ?? STRICT_EXAMPLE_PATH, { ...options, ...own }));
     });
 }

@@ -1,7 +1,7 @@
 /** The options that `finality sim` and `finality campaign enqueue` share. */
 import type { Command } from 'commander';
 import { SIMULATE_DEFAULTS as DEFAULTS } from '../../runs/library/simulate.ts';
-import { DRAFT, setOption, withWarningRules } from './shared-options.ts';
+import { DRAFT_OPTION_HELP, setParameterOption, withWarningOptions } from './shared-options.ts';
 
 export function withPlanOptions(command: Command): Command {
   const planned = command
@@ -16,10 +16,10 @@ export function withPlanOptions(command: Command): Command {
       'what may go wrong: "main" (all scenarios), one scenario, faults joined by commas, "none", or a scenario file (.json)',
       DEFAULTS.faults,
     )
-    .option('--draft <name>', DRAFT, 'reference')
-    .addOption(setOption())
+    .option('--draft <name>', DRAFT_OPTION_HELP, 'reference')
+    .addOption(setParameterOption())
     .option('--minimum <n>', 'a property counts as passed only if the runs exercised it this often', DEFAULTS.minimum)
     .option('--despite-lint', 'go on if the lint refuses the document')
     .option('--corpus <folder>', 'first replay the failure files in this folder; each must pass now');
-  return withWarningRules(planned);
+  return withWarningOptions(planned);
 }

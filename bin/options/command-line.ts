@@ -9,13 +9,13 @@ export interface CommandLine {
   readonly command: readonly string[];
 }
 
-export function commandLine(words: readonly string[]): CommandLine {
+export function splitCommandLine(words: readonly string[]): CommandLine {
   const at = words.findIndex((word, index) => !word.startsWith('-') && words[index - 1] !== '--ci');
   if (at === -1) return { before: words, command: [] };
   const before = words.slice(0, at);
   const [name = '', ...rest] = words.slice(at);
   if (name === 'help') {
-    const { command } = commandLine(rest);
+    const { command } = splitCommandLine(rest);
     return { before: command.length === 0 ? [...before, '--help'] : before, command: helpOf(command) };
   }
   return { before, command: [name, ...rest] };

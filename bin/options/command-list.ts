@@ -24,10 +24,10 @@ export const PURPOSE =
   'Find the crash or race that makes a checkout charge without booking. Test your service in a two-phase commit, and check changes to the protocol itself.';
 
 /** A row of the help says what the user has, such as "a service to test", and then which commands to run. */
-export type Use = readonly [has: string, ...commands: string[]];
+export type HelpUseCase = readonly [has: string, ...commands: string[]];
 
 /** The table at the top of the help. test/readme.test.ts checks that README.md has these commands and no others. */
-export const USES: readonly Use[] = [
+export const HELP_USE_CASES: readonly HelpUseCase[] = [
   ['a service to test', 'finality init hooks typescript --module', 'npx vitest run'],
   ['a rule to change', 'finality draft init my.ts', 'finality compare reference my.ts'],
   ['a pull request to guard', 'finality gate .finality/runs --policy FILE'],

@@ -3,10 +3,10 @@
  * promela` share them.
  */
 import { type Command, Option } from 'commander';
-import { allowanceLines, MOST_ALLOWED } from '../../sims/systems/composite/model-checked/allow-option.ts';
+import { allowOptionHelpLines, MAX_FAULT_BUDGET } from '../../sims/systems/composite/model-checked/allow-option.ts';
 
 /** `allowed` is the default of `--allow`. */
-export function withExploration(command: Command, allowed: string): Command {
+export function withModelCheckerOptions(command: Command, allowed: string): Command {
   return command
     .option('--children <n>', 'number of required children, each like the first (default: as in the document)')
     .option('--allow <list>', 'all that may go wrong, joined by commas, or none: see below', allowed)
@@ -19,5 +19,5 @@ export function withExploration(command: Command, allowed: string): Command {
     .option('--despite-lint', 'go on if the lint refuses the document');
 }
 
-export const ALLOWANCE_HELP = `What may go wrong (--allow). N counts over all parties together, ${MOST_ALLOWED} at most; a name alone means once, or always.
-${allowanceLines().join('\n')}`;
+export const ALLOW_OPTION_HELP = `What may go wrong (--allow). N counts over all parties together, ${MAX_FAULT_BUDGET} at most; a name alone means once, or always.
+${allowOptionHelpLines().join('\n')}`;

@@ -5,7 +5,7 @@ import { ROLE_NAMES } from '../../runs/library/target.ts';
 import { DEFAULT_ROLE, roleNamed } from '../../runs/roles.ts';
 
 /** `what` has the names of the other arguments, for errors. The last one may be absent if `isLastOptional` is true. */
-export function roleIn(
+export function splitOffRole(
   words: readonly (string | undefined)[],
   what: readonly string[],
   isLastOptional = false,

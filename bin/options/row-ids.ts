@@ -1,12 +1,12 @@
 /** Handles the ids of mutations (M-nn) and controls (N-nn) for `finality mutate`: it parses `--only`, and names the ids that the command does not cover. */
 import { idOfAlias } from '../../model/mutation-aliases.ts';
 import { CONTROLS, MUTATION_ROWS } from '../../model/registry/index.ts';
-import { TABLE_IDS } from '../../runs/authors/mutations/expectations.ts';
+import { SIMULATED_MUTATION_IDS } from '../../runs/authors/mutations/expectations.ts';
 import { MATRIX_IDS } from '../../runs/authors/mutations/matrix.ts';
 import { usageError } from '../../runs/input-error.ts';
 
 /** Returns the ids that `--only` names, in the order of `rows`. Without the option, it returns all of them. */
-export function idsFrom(text: string | undefined, rows: readonly string[]): readonly string[] {
+export function parseOnlyIds(text: string | undefined, rows: readonly string[]): readonly string[] {
   if (text === undefined) return rows;
   const asked = text.split(',').map(idOfAlias);
   const unknown = asked.filter((id) => !rows.includes(id));
@@ -17,12 +17,12 @@ export function idsFrom(text: string | undefined, rows: readonly string[]): read
 }
 
 const COMMANDS = {
-  'finality mutate --simulate': TABLE_IDS,
+  'finality mutate --simulate': SIMULATED_MUTATION_IDS,
   'finality mutate': MATRIX_IDS,
 } as const;
 
 /** Returns the line that names the mutations and controls which this command leaves to the other one. */
-export function idsElsewhereText(command: keyof typeof COMMANDS): string {
+export function uncoveredIdsLine(command: keyof typeof COMMANDS): string {
   const known = [...MUTATION_ROWS, ...CONTROLS].map(({ id }) => id);
   const others = known.filter((id) => !COMMANDS[command].includes(id));
   const other = command === 'finality mutate' ? 'finality mutate --simulate' : 'finality mutate';

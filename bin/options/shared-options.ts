@@ -5,12 +5,12 @@ import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { CommandOutputOptions } from '../output/conclude.ts';
 
 /** The options that say where a result and its record are written. */
-export type Reporting = CommandOutputOptions & RunPlace;
+export type ReportingOptions = CommandOutputOptions & RunPlace;
 
 const REPORTS = 'Reports:';
 const WARNINGS = 'Warnings:';
 
-export const withReporting = (command: Command, verbose = 'print every step, cause and table'): Command =>
+export const withReportOptions = (command: Command, verbose = 'print every step, cause and table'): Command =>
   command
     .addOption(new Option('--verbose', verbose).helpGroup(REPORTS))
     .addOption(new Option('--json', 'print the result as JSON').helpGroup(REPORTS))
@@ -23,7 +23,7 @@ export const withReporting = (command: Command, verbose = 'print every step, cau
       ).helpGroup(REPORTS),
     );
 
-export const withWarningRules = (command: Command, helpGroup = WARNINGS): Command =>
+export const withWarningOptions = (command: Command, helpGroup = WARNINGS): Command =>
   command
     .addOption(
       new Option(
@@ -38,22 +38,22 @@ export const withWarningRules = (command: Command, helpGroup = WARNINGS): Comman
     )
     .addOption(new Option('--accept-warnings <ids...>', 'the ids of the warnings that you mean').helpGroup(helpGroup));
 
-export const withWorkers = (command: Command): Command =>
+export const withWorkersOption = (command: Command): Command =>
   command.option('--workers <n>', 'number of threads (default: up to one per processor, at most 8)');
 
-export const withResume = (command: Command): Command =>
+export const withResumeOption = (command: Command): Command =>
   command.option('--resume', 'continue a run with the same options that was killed');
 
 /** It may be given several times. */
-export const setOption = (): Option =>
+export const setParameterOption = (): Option =>
   new Option('--set <name=value>', 'a parameter of your system, such as nodes=4; repeat it for several').argParser(
     (setting: string, earlier: readonly string[] = []) => [...earlier, setting],
   );
 
-export const DRAFT = 'reference or published, followed by +switch=value or +M-nn; or a draft file';
+export const DRAFT_OPTION_HELP = 'reference or published, followed by +switch=value or +M-nn; or a draft file';
 
 /** Returns only the options that the user has typed. The defaults that the help shows are left out, since the library applies those itself. */
-export const typed = <Options extends object>(command: Command): Options =>
+export const explicitOptions = <Options extends object>(command: Command): Options =>
   Object.fromEntries(
     Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === 'cli'),
   ) as Options;

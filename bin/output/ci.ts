@@ -12,19 +12,19 @@ import {
   decisionMarkdown,
   errorAnnotation,
   formatted,
-  type NamedRecord,
-  PLAIN,
+  NO_COLOURS,
+  type RecordWithPath,
   type RunRecord,
 } from '../../reports/index.ts';
 import { clausesOf, clauseText, meaningOf } from '../../runs/clause-text.ts';
-import { systemReason } from '../../runs/files.ts';
+import { fileErrorText } from '../../runs/files.ts';
 import { repositoryRoot } from '../../runs/fingerprints/repository.ts';
-import { isBelow } from '../../runs/fingerprints/target-files.ts';
+import { isRelativePathInside } from '../../runs/fingerprints/target-files.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
-import { writeOrNotice } from '../../runs/store/results.ts';
+import { writeOrPrintProblem } from '../../runs/store/results.ts';
 import { envelopeOf } from '../../runs/store/run-file.ts';
-import { asWorkflowCommands } from './runner-log.ts';
-import { note } from './terminal.ts';
+import { allowingGitHubCommands } from './runner-log.ts';
+import { printToStderr } from './terminal.ts';
 
 /** Returns `github` or `none`. The variable `FINALITY_CI`, which `--ci` sets, overrides what the environment shows. */
 function ciSystem(): string {
@@ -35,16 +35,16 @@ function ciSystem(): string {
  * Makes the paths in a record relative to the root of the repository, as GitHub expects. The command may have run in a subfolder. `artifact` is the file
  * that a report points to, and a check's `shows` are the evidence of its failure.
  */
-export function inRepository(run: RunRecord): RunRecord {
+export function withRepositoryPaths(run: RunRecord): RunRecord {
   const root = repositoryRoot() ?? process.env.GITHUB_WORKSPACE ?? '';
   /** A record that was made outside of a repository does not have its folder. */
   const isOfRepository = run.header.code !== undefined || repositoryRoot() !== undefined;
   const here = relative(root, '');
-  const folder = run.header.folder ?? (!isOfRepository && isBelow(here) ? here : '');
+  const folder = run.header.folder ?? (!isOfRepository && isRelativePathInside(here) ? here : '');
   const placed = (file: string | null): string | null => {
     if (file === null || file === '') return file;
     if (!isAbsolute(file)) return join(folder, file);
-    return isBelow(relative(root, file)) ? relative(root, file) : file;
+    return isRelativePathInside(relative(root, file)) ? relative(root, file) : file;
   };
   return {
     ...run,
@@ -59,8 +59,8 @@ export function inRepository(run: RunRecord): RunRecord {
 export function reportRunToCi(run: RunRecord): void {
   if (ciSystem() !== 'github') return;
   /** The formats are pure functions, so they are given the colours, the look-ups in the registry of clauses, and the assets of a page. */
-  const formatHelpers = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
-  annotate(formatted('annotations', inRepository(run), null, formatHelpers));
+  const formatHelpers = { paint: NO_COLOURS, clauseText, clausesOf, meaningOf, pageAssets };
+  annotate(formatted('annotations', withRepositoryPaths(run), null, formatHelpers));
   summarize(formatted('markdown', run, null, formatHelpers));
 }
 
@@ -68,9 +68,17 @@ export function reportRunToCi(run: RunRecord): void {
  * Reports the decision of `finality gate`. The summary is also written to `file`, in any CI system. A record's *envelope* has the times and the host of its
  * run.
  */
-export function reportDecisionToCi(decision: Decision, given: readonly NamedRecord[], file: string | undefined): void {
-  const runs = given.map(({ path, record }) => ({ path, record: inRepository(record), envelope: envelopeOf(path) }));
-  if (file !== undefined) writeOrNotice(file, decisionMarkdown(decision, runs));
+export function reportDecisionToCi(
+  decision: Decision,
+  given: readonly RecordWithPath[],
+  file: string | undefined,
+): void {
+  const runs = given.map(({ path, record }) => ({
+    path,
+    record: withRepositoryPaths(record),
+    envelope: envelopeOf(path),
+  }));
+  if (file !== undefined) writeOrPrintProblem(file, decisionMarkdown(decision, runs));
   if (ciSystem() !== 'github') return;
   annotate(decisionAnnotations(decision, runs));
   summarize(decisionMarkdown(decision, runs));
@@ -81,7 +89,7 @@ export function reportErrorToCi(title: string, { message }: Error): void {
 }
 
 function annotate(commands: string): void {
-  if (commands !== '') asWorkflowCommands(() => note(commands.trimEnd()));
+  if (commands !== '') allowingGitHubCommands(() => printToStderr(commands.trimEnd()));
 }
 
 function summarize(markdown: string): void {
@@ -91,6 +99,6 @@ function summarize(markdown: string): void {
     appendFileSync(summary, `${markdown.trimEnd()}\n\n`);
   } catch (error) {
     /** The verdict does not depend on the summary. */
-    note(`the summary of the job cannot be written: ${systemReason(error)}`);
+    printToStderr(`the summary of the job cannot be written: ${fileErrorText(error)}`);
   }
 }

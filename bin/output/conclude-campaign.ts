@@ -14,10 +14,10 @@ import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { blockKey, readBlock } from '../../sims/run/campaign/block-journal.ts';
 import { blocksOf } from '../../sims/run/campaign/parts.ts';
 import type { ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
-import { type CommandOutputOptions, runAndShow } from './conclude.ts';
+import { type CommandOutputOptions, runAndPrintOutcome } from './conclude.ts';
 
 /** Prints the result and returns the exit code. `source` names the origin of the units in errors. `named` loads the model that the plan names. */
-export async function addUpCampaign(
+export async function reportCampaignFromBlocks(
   source: string,
   header: RunHeader,
   units: readonly RunUnit[],
@@ -32,7 +32,7 @@ export async function addUpCampaign(
   refuseGaps(read.value, units);
   const campaign = migratedCampaign(header, { ...read.value, units });
   const run = new OpenRun(header, settings, campaign.units);
-  return (await runAndShow(settings, (own) => runCampaign(campaign, run, { ...settings, ...own }))).exitCode;
+  return (await runAndPrintOutcome(settings, (own) => runCampaign(campaign, run, { ...settings, ...own }))).exitCode;
 }
 
 /** Refuses an incomplete record, because missing blocks would be run here, which can take hours. */

@@ -6,5 +6,5 @@ export interface Explanation {
 }
 
 /** Returns a heading with its indented items after an empty line, or nothing if there is no item. */
-export const labelled = (label: string, items: readonly string[]): readonly string[] =>
+export const labelledSection = (label: string, items: readonly string[]): readonly string[] =>
   items.length === 0 ? [] : ['', label, ...items.map((item) => `  ${item}`)];

@@ -7,7 +7,7 @@ const LINE_COMMAND = /(?<=^[\s\u0085]*)::(?=[\w-]+(?: .*)?::)/gm;
 const INLINE_COMMAND = /##\[/g;
 
 /** Escapes every workflow command in a text. JSON and markup get escapes that keep their meaning, and other text gets a backslash. */
-export function defused(text: string): string {
+export function withGitHubCommandsEscaped(text: string): string {
   const [first] = /\S/.exec(text) ?? [];
   if (first === '<') return text.replace(LINE_COMMAND, '&#58;:').replace(INLINE_COMMAND, '##&#91;');
   const bracket = first === '{' || first === '[' ? '\\u005b' : '\\[';
@@ -18,7 +18,7 @@ export function defused(text: string): string {
 let isOwn = false;
 
 /** Calls `write` with the guard turned off, so that the runner obeys the commands that it writes. */
-export function asWorkflowCommands(write: () => void): void {
+export function allowingGitHubCommands(write: () => void): void {
   isOwn = true;
   try {
     write();
@@ -30,7 +30,7 @@ export function asWorkflowCommands(write: () => void): void {
 /** `--ci none` only turns the annotations off: the runner still reads the log. */
 const isReadByRunner = (): boolean => process.env.GITHUB_ACTIONS === 'true' || process.env.FINALITY_CI === 'github';
 
-export function guardRunnerLog(): void {
+export function escapeGitHubCommandsInOutput(): void {
   for (const stream of [process.stdout, process.stderr]) {
     const write = stream.write.bind(stream);
     stream.write = (chunk: string | Uint8Array, ...rest: readonly unknown[]): boolean =>
@@ -40,4 +40,6 @@ export function guardRunnerLog(): void {
 
 /** Latin-1 keeps every byte, also of a character that the chunk cuts in two. */
 const defusedChunk = (chunk: string | Uint8Array): string | Uint8Array =>
-  typeof chunk === 'string' ? defused(chunk) : Buffer.from(defused(Buffer.from(chunk).toString('latin1')), 'latin1');
+  typeof chunk === 'string'
+    ? withGitHubCommandsEscaped(chunk)
+    : Buffer.from(withGitHubCommandsEscaped(Buffer.from(chunk).toString('latin1')), 'latin1');

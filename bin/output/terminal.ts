@@ -3,7 +3,7 @@
  * progress line.
  */
 import { styleText } from 'node:util';
-import type { Paint } from '../../reports/index.ts';
+import type { TextColours } from '../../reports/index.ts';
 
 export function print(text: string): void {
   clearProgress();
@@ -18,13 +18,13 @@ function clearProgress(): void {
   isShown = false;
 }
 
-export function note(text: string): void {
+export function printToStderr(text: string): void {
   clearProgress();
   process.stderr.write(`${text}\n`);
 }
 
 /** Node decides whether standard output gets colours: it looks for a terminal, `FORCE_COLOR` and `NO_COLOR`. */
-export function paint(): Paint {
+export function terminalColours(): TextColours {
   return {
     bold: (text) => styleText('bold', text),
     dim: (text) => styleText('dim', text),

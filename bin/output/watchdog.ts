@@ -7,7 +7,7 @@ import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { EXIT } from '../../runs/exit.ts';
-import { note } from './terminal.ts';
+import { printToStderr } from './terminal.ts';
 
 export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
@@ -47,17 +47,17 @@ for (const [name, number] of signals) {
 }`;
 
 /** Sets the time that the main thread may be busy. Call it before adding a signal listener, since the thread reads the time at its start. */
-export function allowBusyFor(ms: number): void {
+export function setWatchdogTimeout(ms: number): void {
   patienceMs = ms;
 }
 
 /** From now on the command only prints its result and clears up. */
-export function noteEndOfWork(): void {
+export function markWorkAsFinished(): void {
   isWorkOver = true;
 }
 
-export function endUnfinished(): never {
-  if (!isWorkOver) note('interrupted: the work did not stop in time, so there is no result');
+export function exitWithoutResult(): never {
+  if (!isWorkOver) printToStderr('interrupted: the work did not stop in time, so there is no result');
   /** Node.js would say that it waits for a debugger. */
   process.once('exit', () => closeSync(2));
   process.exit(EXIT.interrupted);
@@ -78,7 +78,7 @@ function startThread(): void {
 }
 
 /** Call it once, before any command. */
-export function watchSignals(): void {
+export function installSignalWatchdog(): void {
   let isWatching = false;
   const isSignal = (event: string | symbol): boolean => SIGNALS.some((name) => name === event);
   process.on('newListener', (event: string | symbol) => {
@@ -94,5 +94,5 @@ export function watchSignals(): void {
     for (const name of SIGNALS)
       process.prependListener(name, () => process.listenerCount(name) === 1 && process.exit(EXIT.interrupted));
   });
-  process.on(STUCK, endUnfinished);
+  process.on(STUCK, exitWithoutResult);
 }

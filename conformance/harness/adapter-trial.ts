@@ -90,7 +90,7 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
   }
 
   get lastRequest(): string | undefined {
-    return this.incarnations.lastAsked;
+    return this.incarnations.lastRequestedMethod;
   }
 
   /** Why the target cannot be killed and started again, or null if it can. */

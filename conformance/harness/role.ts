@@ -22,7 +22,7 @@ import type { MutantRow } from './mutant.ts';
 import type { HttpCommands } from './process/targets/http.ts';
 import type { CreateTarget } from './process/targets/in-process.ts';
 import type { Target, TargetBase } from './process/targets/target.ts';
-import type { Checkup, ExamineOptions, NoteStep } from './runner/doctor.ts';
+import type { Checkup, CheckupOptions, RecordCheckupStep } from './runner/doctor.ts';
 import type { RoleOptions } from './runner/role-options.ts';
 import type { ScheduleGenerator } from './search/generator.ts';
 import type { Trial, TrialOptions } from './trial.ts';
@@ -120,7 +120,7 @@ export interface RoleDefinition<
    */
   lanesOf?(options: TrialOptions<Tested>, learnt: Learnt, most: number): Promise<readonly Tested[]>;
   /** Takes the steps of `finality doctor`, beginning with the start of the trial. */
-  doctor(trial: RoleTrial, note: NoteStep): Promise<void>;
+  doctor(trial: RoleTrial, note: RecordCheckupStep): Promise<void>;
   /** Generates the schedules that are searched after the named cases. A role without it has no search. */
   readonly generator?: ScheduleGenerator<Scenario, Case, Learnt>;
 
@@ -135,7 +135,7 @@ export interface RoleDefinition<
 export interface Role extends RoleDefinition<CaseRow, Trial, object, unknown, TargetBase> {
   readonly learnt: z.ZodType<object>;
   /** Prepares the trial of `finality doctor`. */
-  checkup(options: ExamineOptions): Checkup;
+  checkup(options: CheckupOptions): Checkup;
 }
 
 export function defineRole<

@@ -9,7 +9,7 @@ import { type Remark, type RemarkDetails, type RemarkName, remark } from '../../
 import type { ConformanceResult, ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { NotJudged } from '../io/could-not-run.ts';
-import type { PowerLoss, PowerSupply } from './power/supply.ts';
+import type { PowerLossSetup, PowerSupply } from './power/supply.ts';
 import type { Target, TargetBase } from './process/targets/target.ts';
 import type { Transcript } from './process/transcript.ts';
 import type { ReuseSlot } from './search/reuse-slot.ts';
@@ -37,7 +37,7 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   /** A trial ends without a verdict once its `progress` has stood still for this many seconds. */
   readonly stallSeconds?: number | undefined;
   /** The settings of `--power-loss` for the whole run. Without that flag, only the trial with the default power cut has them. */
-  readonly powerLoss?: PowerLoss | undefined;
+  readonly powerLoss?: PowerLossSetup | undefined;
   /** The user has switched the default power cut off. */
   readonly skipsPowerCut?: boolean;
   /** The user has asked by `verbose` for all values of the statements in a report. */

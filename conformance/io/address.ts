@@ -5,7 +5,7 @@
 
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { afterWaiting } from './clock.ts';
+import { setStallTolerantTimeout } from './clock.ts';
 
 export interface TcpAddress {
   readonly host: string;
@@ -34,7 +34,7 @@ export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
       socket.destroy();
       resolve(hasConnected);
     };
-    const cancel = afterWaiting(withinMs, () => end(false));
+    const cancel = setStallTolerantTimeout(withinMs, () => end(false));
     socket.once('connect', () => end(true)).once('error', () => end(false));
   });
 }
@@ -43,7 +43,7 @@ export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
 export function endOfConnection(at: Address, withinMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(at);
-    const cancel = afterWaiting(withinMs, () => {
+    const cancel = setStallTolerantTimeout(withinMs, () => {
       resolve(false);
       socket.destroy();
     });

@@ -9,7 +9,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, statSyn
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { excerpt } from '../../model/excerpt.ts';
-import { attempt } from './launch/tree.ts';
+import { undefinedIfThrows } from './launch/tree.ts';
 
 export interface CBuild {
   /** Returns the name of the build's file in the cache. */
@@ -32,11 +32,11 @@ function cLibrary(): Buffer | undefined {
   const env = { ...process.env, LD_TRACE_LOADED_OBJECTS: '1' };
   const loaded = spawnSync('/bin/sh', ['-c', ':'], { env, encoding: 'utf8' }).stdout ?? '';
   const path = /libc\.so\S* => (.+) \(0x/.exec(loaded)?.[1];
-  return path === undefined ? undefined : attempt(() => readFileSync(path));
+  return path === undefined ? undefined : undefinedIfThrows(() => readFileSync(path));
 }
 
 function pathInCache({ fileName, flags, fits }: CBuild, sources: readonly string[]): string {
-  const system = [process.arch, attempt(() => readFileSync('/etc/os-release')), fits && cLibrary()];
+  const system = [process.arch, undefinedIfThrows(() => readFileSync('/etc/os-release')), fits && cLibrary()];
   const hash = createHash('sha256');
   for (const part of [...system, ...flags, ...sources.map((each) => readFileSync(each))]) hash.update(part ?? '');
   const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
@@ -52,7 +52,7 @@ export function provideBuild(build: CBuild, path: string): BuildProblem | undefi
   const sources = [...filesIn(folder, /\.(c|h|lds)$/), ...includes.flatMap((each) => filesIn(each, /\.h$/))];
   const cached = pathInCache(build, sources);
   /** A crash of the machine can leave the file empty. */
-  const isCopied = attempt(() => {
+  const isCopied = undefinedIfThrows(() => {
     if (statSync(cached).size === 0) return false;
     copyFileSync(cached, path);
     return true;
@@ -64,7 +64,7 @@ export function provideBuild(build: CBuild, path: string): BuildProblem | undefi
   if (error !== undefined) return { kind: 'no compiler' };
   if (status !== 0) return { kind: 'does not compile', error: excerpt(/error.*/.exec(stderr)?.[0] ?? stderr) };
   if (!fits(path)) return { kind: 'does not fit' };
-  attempt(() => {
+  undefinedIfThrows(() => {
     mkdirSync(dirname(cached), { recursive: true, mode: 0o700 });
     copyFileSync(path, `${cached}.${process.pid}`);
     renameSync(`${cached}.${process.pid}`, cached);

@@ -6,7 +6,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
-import { DATE_FORMATS, formatOn, rareClocks } from './rare-clocks.ts';
+import { DATE_FORMAT_PROTOTYPE, dateFormatOnClock, rareTimeFunctions } from './rare-clocks.ts';
 
 type Callable = (...args: never[]) => unknown;
 type Method = (...values: unknown[]) => unknown;
@@ -46,11 +46,11 @@ const restorers: (() => void)[] = [];
 let users = 0;
 
 /** Runs the work on this clock, including its later callbacks and promises. Without a clock, the work uses the real one. */
-export const onClock = <Result>(clock: RoutedClock | undefined, work: () => Result): Result =>
+export const runOnClock = <Result>(clock: RoutedClock | undefined, work: () => Result): Result =>
   running.run(clock ?? null, work);
 
 /** From now on, all code that is not within `runOnClock` uses this clock. */
-export function putProcessOn(clock: RoutedClock): void {
+export function setClockOfProcess(clock: RoutedClock): void {
   clockOfProcess = clock;
 }
 
@@ -63,7 +63,7 @@ function currentClock(): RoutedClock | undefined {
  * Replaces the global timers and time functions by *routers*, which call the clock of the present async context, or else the real function. A further call
  * replaces again what others have overwritten since. The globals are put back once every caller has called the function that it got.
  */
-export function routeClocks(): () => void {
+export function installClockRouters(): () => void {
   for (const owner of [globalThis, timers])
     for (const name of TIMER_FUNCTIONS) route(owner, name, (clock) => clock[name]);
   route(promises, 'setTimeout', sleepOn);
@@ -82,7 +82,7 @@ export function routeClocks(): () => void {
   route(ofPerformance, 'now', ({ performance: fake }) => fake.now);
   route(process, 'hrtime', (clock) => clock.hrtime);
   route(process.hrtime, 'bigint', (clock) => Reflect.get(clock.hrtime, 'bigint'));
-  for (const [owner, name, fakeOn] of rareClocks(ofPerformance)) route(owner, name, fakeOn);
+  for (const [owner, name, fakeOn] of rareTimeFunctions(ofPerformance)) route(owner, name, fakeOn);
   routeDate();
   routeFormatOfDates();
   syncBuiltinESMExports();
@@ -133,19 +133,19 @@ function routeDate(): void {
 
 /** `format` is a getter, which returns a bound function. */
 function routeFormatOfDates(): void {
-  const described = Object.getOwnPropertyDescriptor(DATE_FORMATS, 'format');
+  const described = Object.getOwnPropertyDescriptor(DATE_FORMAT_PROTOTYPE, 'format');
   const realGetter = described?.get;
   if (described === undefined || realGetter === undefined || routers.has(realGetter)) return;
   function get(this: object): Method {
     const real: Method = realGetter?.call(this);
     return (date) => {
       const clock = currentClock();
-      return clock === undefined ? real(date) : formatOn(clock, real)(date);
+      return clock === undefined ? real(date) : dateFormatOnClock(clock, real)(date);
     };
   }
   routers.add(get);
-  Object.defineProperty(DATE_FORMATS, 'format', { ...described, get });
-  restorers.push(() => Object.defineProperty(DATE_FORMATS, 'format', described));
+  Object.defineProperty(DATE_FORMAT_PROTOTYPE, 'format', { ...described, get });
+  restorers.push(() => Object.defineProperty(DATE_FORMAT_PROTOTYPE, 'format', described));
 }
 
 function abortErrorOf(signal: AbortSignal | undefined): Error {

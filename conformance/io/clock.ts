@@ -14,7 +14,7 @@ export const preciseTime = (): number => performance.now();
 export const timeOfGlobalTimers = (): number => globalThis.performance.now();
 
 /** Watches the event loop until `end` is called, which returns the longest stall in ms, as `soFar` does before. */
-export function watchLateness(): { soFar(): number; end(): number } {
+export function watchEventLoopStalls(): { soFar(): number; end(): number } {
   const delays = monitorEventLoopDelay({ resolution: 20 });
   delays.enable();
   return {
@@ -45,7 +45,7 @@ export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => se
 const READING_TURNS = 3;
 
 /** Resolves once what has arrived so far has been read. */
-export async function catchUp(): Promise<void> {
+export async function letArrivedIoBeRead(): Promise<void> {
   for (let turn = 0; turn < READING_TURNS; turn++) await yieldToEventLoop();
 }
 
@@ -53,14 +53,15 @@ export async function catchUp(): Promise<void> {
 const NATIVE_REQUEST = /Req|ConnectWrap/;
 
 /** Whether this process waits for a file, a name or a connection. */
-export const hasNativeWork = (): boolean => process.getActiveResourcesInfo().some((name) => NATIVE_REQUEST.test(name));
+export const hasPendingNativeIo = (): boolean =>
+  process.getActiveResourcesInfo().some((name) => NATIVE_REQUEST.test(name));
 
 /** The time that is left until a deadline may be negative, and Node would print a warning for such a delay. */
-export const asDelay = (ms: number): number => Math.max(0, ms);
+export const nonNegativeDelay = (ms: number): number => Math.max(0, ms);
 
 /** Waits for `ms`, and then until what has arrived meanwhile has been read. */
 export const sleep = (ms: number): Promise<void> =>
-  new Promise((resolve) => setTimeout(resolve, asDelay(ms))).then(catchUp);
+  new Promise((resolve) => setTimeout(resolve, nonNegativeDelay(ms))).then(letArrivedIoBeRead);
 
 const MIN_SLICE_MS = 100;
 
@@ -69,16 +70,16 @@ const MIN_SLICE_MS = 100;
  * that is longer, so a stall of this process counts as one slice at most. What has arrived by the end is read before `then` is called.
  * Unless the timer `keepsAlive`, the process may exit before it fires.
  */
-export function afterWaiting(ms: number, then: () => void, keepsAlive = true): () => void {
+export function setStallTolerantTimeout(ms: number, then: () => void, keepsAlive = true): () => void {
   let timer: NodeJS.Timeout | undefined;
   let isCanceled = false;
   const sliceMs = Math.max(MIN_SLICE_MS, ms / 10);
   const end = async (): Promise<void> => {
-    await catchUp();
+    await letArrivedIoBeRead();
     if (!isCanceled) then();
   };
   const wait = (left: number): void => {
-    timer = left > sliceMs ? setTimeout(wait, sliceMs, left - sliceMs) : setTimeout(end, asDelay(left));
+    timer = left > sliceMs ? setTimeout(wait, sliceMs, left - sliceMs) : setTimeout(end, nonNegativeDelay(left));
     if (!keepsAlive) timer.unref();
   };
   wait(ms);
@@ -92,7 +93,7 @@ export function afterWaiting(ms: number, then: () => void, keepsAlive = true): (
 export function timeoutSignal(ms: number): AbortSignal {
   const controller = new AbortController();
   const abort = () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
-  afterWaiting(ms, abort, false);
+  setStallTolerantTimeout(ms, abort, false);
   return controller.signal;
 }
 
@@ -100,7 +101,7 @@ export function timeoutSignal(ms: number): AbortSignal {
 export function within<T>(work: Promise<T>, ms: number): Promise<T | undefined> {
   let cancel: (() => void) | undefined;
   const late = new Promise<undefined>((resolve) => {
-    cancel = afterWaiting(ms, () => resolve(undefined));
+    cancel = setStallTolerantTimeout(ms, () => resolve(undefined));
   });
   return Promise.race([work, late]).finally(cancel);
 }

@@ -5,7 +5,7 @@
 import type { CouldNotRunCause } from '../../model/run-faults.ts';
 
 /** For `finality doctor` with several processes, in which the one that has failed need not be the one that was asked last. */
-export interface Culprit {
+export interface FailedDoctorStep {
   /** The doctor's step, with the name of the process. */
   readonly step: string;
   /** What to change, if the usual advice for the fault does not fit. */
@@ -18,9 +18,9 @@ export interface Culprit {
  */
 export class CouldNotRun extends Error {
   readonly fault: CouldNotRunCause;
-  readonly culprit: Culprit | undefined;
+  readonly culprit: FailedDoctorStep | undefined;
 
-  constructor(fault: CouldNotRunCause, message: string, culprit?: Culprit) {
+  constructor(fault: CouldNotRunCause, message: string, culprit?: FailedDoctorStep) {
     super(message);
     this.fault = fault;
     this.culprit = culprit;
@@ -31,14 +31,14 @@ export class CouldNotRun extends Error {
 export class CannotStart extends Error {}
 
 /** The target has not answered a call in time, or has ended. */
-export class Unanswered extends CouldNotRun {
+export class UnansweredCall extends CouldNotRun {
   constructor(message: string) {
     super('target', message);
   }
 }
 
 /** The target still runs, but the time for its response is over. */
-export class TimedOut extends Unanswered {}
+export class TimedOut extends UnansweredCall {}
 
 /**
  * What the case is about was not shown: its situation never arose, or the harness could not do or see what it needs. The
@@ -66,7 +66,7 @@ export class NotApplicable extends Error {}
  * The result of the work, unless the signal `end` is aborted first. The promise then rejects at once, with a `CouldNotRun` that quotes the signal's reason, and
  * does not wait for the work: the caller ends what the work uses, and later results are ignored.
  */
-export function unlessEnded<T>(work: Promise<T>, end: AbortSignal | undefined): Promise<T> {
+export function unlessSignalAborts<T>(work: Promise<T>, end: AbortSignal | undefined): Promise<T> {
   if (end === undefined) return work;
   return new Promise((resolve, reject) => {
     const cut = () => reject(new CouldNotRun('limit', String(end.reason)));

@@ -7,7 +7,7 @@
 import { fieldsOf } from './fields.ts';
 
 /** An integer that a double would change. Where `JSON.stringify` writes it, it is a text with all its digits. */
-export class Digits {
+export class LongInteger {
   readonly digits: string;
 
   constructor(digits: string) {
@@ -30,7 +30,7 @@ type Reviver = (name: string, value: unknown) => unknown;
 function parseKeeping(text: string, isKept: (digits: string) => boolean, revive?: Reviver): unknown {
   return JSON.parse(text, (name, value: unknown, context: { readonly source?: string }) => {
     const digits = typeof value === 'number' ? context.source : undefined;
-    const exact = digits !== undefined && isKept(digits) ? new Digits(digits) : value;
+    const exact = digits !== undefined && isKept(digits) ? new LongInteger(digits) : value;
     return revive === undefined ? exact : revive(name, exact);
   });
 }
@@ -38,9 +38,10 @@ function parseKeeping(text: string, isKept: (digits: string) => boolean, revive?
 const isChangedInteger = (digits: string): boolean => /^-?\d{16,}$/.test(digits) && String(Number(digits)) !== digits;
 
 /** Like `JSON.parse`, but an integer that a double would change becomes {@link LongInteger}. */
-export const parseExactly = (text: string, revive?: Reviver): unknown => parseKeeping(text, isChangedInteger, revive);
+export const parseKeepingLongIntegers = (text: string, revive?: Reviver): unknown =>
+  parseKeeping(text, isChangedInteger, revive);
 
-const isDigits = (value: unknown): boolean => value instanceof Digits;
+const isDigits = (value: unknown): boolean => value instanceof LongInteger;
 const hasDigits = (value: unknown): boolean =>
   isDigits(value) || (typeof value === 'object' && value !== null && Object.values(value).some(hasDigits));
 
@@ -50,7 +51,8 @@ function withRawDigits(this: Readonly<Record<string, unknown>>, name: string, va
 }
 
 /** Like `JSON.stringify`, but a {@link LongInteger} is written as a number again. */
-export const jsonText = (value: unknown): string => JSON.stringify(value, hasDigits(value) ? withRawDigits : undefined);
+export const stringifyKeepingLongIntegers = (value: unknown): string =>
+  JSON.stringify(value, hasDigits(value) ? withRawDigits : undefined);
 
 /** One spelling for each magnitude: `12.50` and `1.25e1` both become `125e-1`. */
 function normalized(number: string): string {
@@ -69,7 +71,7 @@ function isRounded(digits: string): boolean {
 }
 
 /** Whether `JSON.parse` changes the value of a number within a field of a JSON text. `member` is the path of the field. */
-export function losesDigits(text: string, member: readonly string[]): boolean {
+export function jsonParseLosesDigits(text: string, member: readonly string[]): boolean {
   /** A quick check first: only a number with 16 digits or a huge exponent can change. */
   if (!/(?<![\w."])([\d.]{16}|[\d.]+[eE][+-]?\d{3,}\b)/.test(text)) return false;
   return hasDigits(member.reduce<unknown>((value, name) => fieldsOf(value)[name], parseKeeping(text, isRounded)));

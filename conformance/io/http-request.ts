@@ -7,7 +7,7 @@ import { excerpt } from '../../model/excerpt.ts';
 import { isListening } from './address.ts';
 import { timeoutSignal } from './clock.ts';
 import { fieldsOf } from './fields.ts';
-import { MAXIMUM_LINE } from './lines.ts';
+import { MAX_WIRE_LINE_BYTES } from './lines.ts';
 
 /** The server answered, with something that cannot be used. */
 export class UnusableAnswer extends Error {}
@@ -35,17 +35,17 @@ export interface HttpRequest {
   readonly beforeLastByte?: (() => Promise<void>) | undefined;
 }
 
-export const post = (url: string, body: object, options: HttpOptions): Promise<HttpAnswer> =>
-  exchange(
+export const httpPostJson = (url: string, body: object, options: HttpOptions): Promise<HttpAnswer> =>
+  sendHttpRequest(
     url,
     { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) },
     options,
   );
 
 /** Rejects with {@link UnusableAnswer}, or with the reason why nothing came. */
-export async function exchange(
+export async function sendHttpRequest(
   url: string,
-  { method, headers: extraHeaders = {}, body, most = MAXIMUM_LINE, isEnough, beforeLastByte }: HttpRequest,
+  { method, headers: extraHeaders = {}, body, most = MAX_WIRE_LINE_BYTES, isEnough, beforeLastByte }: HttpRequest,
   { signal, progress }: HttpOptions,
 ): Promise<HttpAnswer> {
   const { address, authorization } = withoutCredentials(url);
@@ -119,7 +119,7 @@ export async function respondsAt(url: string, withinMs: number): Promise<boolean
 }
 
 /** Returns why a request has failed. The error of `fetch` only says that it failed, and has the reason in its `cause`. */
-export function reasonOf(error: unknown): string {
+export function reasonOfFetchError(error: unknown): string {
   const { message, cause } = fieldsOf(error);
   return String(fieldsOf(cause).message || (message ?? error));
 }

@@ -5,7 +5,7 @@
 import { excerpt, MAX_EXCERPT } from '../../model/excerpt.ts';
 import { LineSplitter } from '../../model/files/line-splitter.ts';
 
-export const MAXIMUM_LINE: number = 2 ** 20;
+export const MAX_WIRE_LINE_BYTES: number = 2 ** 20;
 
 const SPACE = 0x20;
 const CARRIAGE_RETURN = 0x0d;
@@ -29,7 +29,7 @@ export class LineReader {
   /** The number of the line that is being read. */
   private lineNumber = 1;
 
-  constructor(listener: LineListener, maximumLine: number = MAXIMUM_LINE) {
+  constructor(listener: LineListener, maximumLine: number = MAX_WIRE_LINE_BYTES) {
     this.maximumLine = maximumLine;
     this.splitter = new LineSplitter(maximumLine);
     this.listener = listener;

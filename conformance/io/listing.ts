@@ -8,11 +8,17 @@
  */
 import { excerpt } from '../../model/excerpt.ts';
 import { CouldNotRun } from './could-not-run.ts';
-import { filledText, jsonIn, leavesOf, pointedAt, type Values } from './values.ts';
+import {
+  leavesOf,
+  type PlaceholderLookup,
+  parseUntrustedJson,
+  textWithPlaceholdersFilled,
+  valueAtJsonPointer,
+} from './values.ts';
 
 /** An effect is reserved (`held`), applied (`stands`), or released or reverted (`gone`). */
-export const STATES = ['held', 'stands', 'gone'] as const;
-type State = (typeof STATES)[number];
+export const LISTED_EFFECT_STATES = ['held', 'stands', 'gone'] as const;
+type State = (typeof LISTED_EFFECT_STATES)[number];
 
 /** The fields of a `list` that say how its response is read. `held`, `stands` and `gone` list the program's own words for each state. */
 export type Listing = {
@@ -25,14 +31,14 @@ export type Listing = {
 } & { readonly [Name in State]?: readonly unknown[] | undefined };
 
 /** Returns the state of an item. Undefined for a word that the `list` does not name, such as "pending". */
-export function stateIn(list: Listing, item: unknown): State | undefined {
+export function stateOfListedItem(list: Listing, item: unknown): State | undefined {
   if (list.state === undefined) return item === null ? undefined : 'stands';
-  const word = pointedAt(item, list.state);
-  return STATES.find((state) => list[state]?.some((each) => each === word));
+  const word = valueAtJsonPointer(item, list.state);
+  return LISTED_EFFECT_STATES.find((state) => list[state]?.some((each) => each === word));
 }
 
 /** The response of a `list`. */
-export interface Answered {
+export interface ListResponseBody {
   readonly text: string;
   /** The JSON that the caller has taken from the response. If the items are not in it, `text` is parsed too. */
   readonly json: unknown;
@@ -41,11 +47,15 @@ export interface Answered {
 export class UnreadableList extends CouldNotRun {}
 
 /** Returns all items of the response. They may belong to any order, so the caller picks those that it is looking for. */
-export function itemsIn(list: Listing, { text, json }: Answered, values: Values): readonly unknown[] {
-  if (list.count !== undefined) return text.split(filledText(list.count, values)).slice(1);
+export function itemsInListResponse(
+  list: Listing,
+  { text, json }: ListResponseBody,
+  values: PlaceholderLookup,
+): readonly unknown[] {
+  if (list.count !== undefined) return text.split(textWithPlaceholdersFilled(list.count, values)).slice(1);
   const pointer = list.each ?? '';
-  const found = pointedAt(json, pointer) ?? pointedAt(jsonIn(text), pointer);
-  if (found === null && hasOnlyZeros(jsonIn(text))) return [];
+  const found = valueAtJsonPointer(json, pointer) ?? valueAtJsonPointer(parseUntrustedJson(text), pointer);
+  if (found === null && hasOnlyZeros(parseUntrustedJson(text))) return [];
   const isEmptyResponse = text.trim() === '' || text.trim() === 'null';
   if (found === undefined && !isEmptyResponse)
     throw new UnreadableList(

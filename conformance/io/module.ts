@@ -10,7 +10,7 @@ import { nativeImport } from './libraries/native.ts';
 import { importTypeScript } from './typescript/loader.ts';
 
 /** `cacheFolder` is where compiled TypeScript can be kept for the next start. */
-export async function moduleAt(path: string, cacheFolder?: string): Promise<Readonly<Record<string, unknown>>> {
+export async function importUserModule(path: string, cacheFolder?: string): Promise<Readonly<Record<string, unknown>>> {
   try {
     return await (/\.[cm]?ts$/.test(path)
       ? importTypeScript(path, cacheFolder)

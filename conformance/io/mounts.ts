@@ -5,7 +5,7 @@
 
 import { realpathSync, rmSync } from 'node:fs';
 import { fieldsOf } from './fields.ts';
-import { attempt, procFile } from './launch/tree.ts';
+import { readProcFile, undefinedIfThrows } from './launch/tree.ts';
 
 const MOUNT_POINT_COLUMN = 4;
 const REMOVAL_TRIES = 5;
@@ -18,9 +18,9 @@ function decodedPath(written: string): string {
 
 /** A path at which something is mounted: the folder itself, or a file or folder in it. Only Linux tells. */
 export function mountPointIn(folder: string): string | undefined {
-  const real = attempt(() => realpathSync(folder));
+  const real = undefinedIfThrows(() => realpathSync(folder));
   if (real === undefined) return undefined;
-  const lines = procFile('self/mountinfo').split('\n');
+  const lines = readProcFile('self/mountinfo').split('\n');
   const mountPoints = lines.map((line) => decodedPath(line.split(' ')[MOUNT_POINT_COLUMN] ?? ''));
   return mountPoints.find((path) => path === real || path.startsWith(`${real}/`));
 }

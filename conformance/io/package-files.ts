@@ -15,4 +15,4 @@ const BUILD = new URL(IS_COMMONJS ? '../../' : '../', import.meta.url);
 export const builtFile = (name: string): string => fileURLToPath(new URL(`bin/${name}`, BUILD));
 
 /** Returns the absolute path for a path that is relative to the root of the package. */
-export const packaged = (path: string): string => fileURLToPath(new URL(`../${path}`, BUILD));
+export const pathInPackage = (path: string): string => fileURLToPath(new URL(`../${path}`, BUILD));

@@ -56,15 +56,15 @@ function uuidOn(clock: Clock, real: Method): Method {
 }
 
 /** A format of dates shows the present time if it gets none. */
-export const formatOn =
+export const dateFormatOnClock =
   (clock: Clock, real: Method): Method =>
   (date = clock.now) =>
     real(date);
 
-export const DATE_FORMATS: object = Intl.DateTimeFormat.prototype;
+export const DATE_FORMAT_PROTOTYPE: object = Intl.DateTimeFormat.prototype;
 
 /** `ofPerformance` is the object that has the methods of `performance`. */
-export const rareClocks = (ofPerformance: object): readonly RareClock[] => [
+export const rareTimeFunctions = (ofPerformance: object): readonly RareClock[] => [
   [Temporal.Now, 'instant', (clock) => () => instantOn(clock)],
   [Temporal.Now, 'zonedDateTimeISO', (clock) => (zone) => zonedOn(clock, zone)],
   [Temporal.Now, 'plainDateTimeISO', (clock) => (zone) => zonedOn(clock, zone).toPlainDateTime()],
@@ -81,5 +81,5 @@ export const rareClocks = (ofPerformance: object): readonly RareClock[] => [
   [ofPerformance, 'measure', measureOn],
   [Atomics, 'waitAsync', waitAsyncOn],
   [crypto, 'randomUUIDv7', uuidOn],
-  [DATE_FORMATS, 'formatToParts', formatOn],
+  [DATE_FORMAT_PROTOTYPE, 'formatToParts', dateFormatOnClock],
 ];

@@ -8,7 +8,7 @@ import { Socket } from 'node:net';
 import type { Address } from './address.ts';
 import { fieldsOf } from './fields.ts';
 
-export interface Contact {
+export interface SocketContact {
   readonly address: Address;
   /** True if the first write looked like HTTP. */
   readonly isHttp: boolean;
@@ -74,11 +74,11 @@ export function restoreSockets(): void {
 }
 
 export class SocketWatch {
-  private readonly onContact: (contact: Contact) => void;
+  private readonly onContact: (contact: SocketContact) => void;
   private readonly known = new WeakSet<Socket>();
 
   /** `onContact` is told of the first write to each connection. */
-  constructor(onContact: (contact: Contact) => void) {
+  constructor(onContact: (contact: SocketContact) => void) {
     this.onContact = onContact;
     if (unwrappers.length === 0)
       unwrappers = [

@@ -4,9 +4,9 @@
  */
 
 import { isAbsolute, relative } from 'node:path';
-import { decoded } from '../../model/lenient.ts';
+import { decodeUrlPart } from '../../model/lenient.ts';
 import { fieldsOf } from './fields.ts';
-import { builtFile, IS_SOURCE, packaged } from './package-files.ts';
+import { builtFile, IS_SOURCE, pathInPackage } from './package-files.ts';
 import { positionInSource } from './typescript/source-maps.ts';
 
 export interface Thrown {
@@ -24,10 +24,10 @@ const REQUIRE_STACK = /\nRequire stack:.*/s;
 /** An ORM throws messages of several lines, and a report shows each on one. */
 const LINE_BREAK = /[\r\n\t]\s*/g;
 /** The folders of this package's own code, which runs either from its sources or from its build. */
-const OUR_FOLDERS = IS_SOURCE ? ['conformance/', 'runs/'].map(packaged) : [builtFile('../')];
+const OUR_FOLDERS = IS_SOURCE ? ['conformance/', 'runs/'].map(pathInPackage) : [builtFile('../')];
 
 /** A place in one of the user's own files, whose path is absolute. */
-export interface OwnFrame {
+export interface UserStackFrame {
   readonly file: string;
   readonly line: number;
   readonly column: number;
@@ -36,10 +36,10 @@ export interface OwnFrame {
 }
 
 /** Returns the frames of a stack trace that lie in the user's own files, the innermost first. */
-export function ownFramesIn(stack: string): readonly OwnFrame[] {
+export function userFramesIn(stack: string): readonly UserStackFrame[] {
   return stack.split('\n').flatMap((text) => {
     const [, awaiting, scheme, written = '', position = ''] = FRAME.exec(text) ?? [];
-    const file = scheme === undefined ? written : decoded(written);
+    const file = scheme === undefined ? written : decodeUrlPart(written);
     const isOurs = OUR_FOLDERS.some((folder) => file.startsWith(folder));
     if (!isAbsolute(file) || isOurs || file.includes('/node_modules/')) return [];
     const [, line = 1, column = 1] = positionInSource(file, position).split(':').map(Number);
@@ -60,9 +60,9 @@ function messageOf(error: unknown, causesLeft = MAX_CAUSES): string {
   return own.includes(because) ? own : `${own}, caused by: ${because}`;
 }
 
-export function thrownOf(error: unknown): Thrown {
+export function summarizeThrown(error: unknown): Thrown {
   const { stack = '' } = fieldsOf(error);
-  const frames = ownFramesIn(String(stack)).slice(0, MAX_FRAMES);
+  const frames = userFramesIn(String(stack)).slice(0, MAX_FRAMES);
   return {
     message: messageOf(error),
     stack: frames.map(({ file, line, column }) => `${relative('', file)}:${line}:${column}`),

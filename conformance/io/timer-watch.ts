@@ -5,7 +5,7 @@
 import { AsyncLocalStorage, createHook } from 'node:async_hooks';
 
 /** True if the timer has fired for the last time, or was cleared. Node sets this private field in each of the ways to end a timer. */
-export const hasEnded = (timer: object): boolean => Reflect.get(timer, '_destroyed') === true;
+export const hasTimerEnded = (timer: object): boolean => Reflect.get(timer, '_destroyed') === true;
 
 export class TimerWatch {
   private readonly timers: object[] = [];
@@ -27,7 +27,7 @@ export class TimerWatch {
   }
 
   get hasRunningTimer(): boolean {
-    return !this.timers.every(hasEnded);
+    return !this.timers.every(hasTimerEnded);
   }
 
   close(): void {

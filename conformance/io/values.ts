@@ -3,11 +3,11 @@
  * pointer, and parse JSON safely. A `LongInteger` is an integer that is too long for a double (`exact-json.ts`), and counts as a plain value.
  */
 import { pathOf } from '../../model/input.ts';
-import { jsonIn as parsedJson } from '../../model/lenient.ts';
-import { Digits, hasLongInteger, jsonText, parseExactly } from './exact-json.ts';
+import { parseJsonOrUndefined as parsedJson } from '../../model/lenient.ts';
+import { hasLongInteger, LongInteger, parseKeepingLongIntegers, stringifyKeepingLongIntegers } from './exact-json.ts';
 
 /** Returns the value of a placeholder, or undefined if the name is unknown. */
-export type Values = (name: string) => unknown;
+export type PlaceholderLookup = (name: string) => unknown;
 
 /** `${NAME}` belongs to the shell. */
 export const PLACEHOLDER = /(?<!\$)\{([\w.-]+)\}/g;
@@ -16,34 +16,41 @@ export const placeholdersIn = (text: string): readonly string[] =>
   [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
 
 /** A placeholder that `values` does not know stays as it is. */
-export const filledText = (text: string, values: Values): string =>
+export const textWithPlaceholdersFilled = (text: string, values: PlaceholderLookup): string =>
   text.replace(PLACEHOLDER, (whole, name: string) => String(values(name) ?? whole));
 
 /** A string that is one placeholder becomes the value itself, so that a number stays a number. */
-export function filled(template: unknown, values: Values): unknown {
+export function withPlaceholdersFilled(template: unknown, values: PlaceholderLookup): unknown {
   if (typeof template === 'string')
-    return (/^\{[\w.-]+\}$/.test(template) ? values(template.slice(1, -1)) : undefined) ?? filledText(template, values);
-  if (Array.isArray(template)) return template.map((each) => filled(each, values));
+    return (
+      (/^\{[\w.-]+\}$/.test(template) ? values(template.slice(1, -1)) : undefined) ??
+      textWithPlaceholdersFilled(template, values)
+    );
+  if (Array.isArray(template)) return template.map((each) => withPlaceholdersFilled(each, values));
   if (!isObject(template)) return template;
-  return Object.fromEntries(Object.entries(template).map(([name, each]) => [name, filled(each, values)]));
+  return Object.fromEntries(
+    Object.entries(template).map(([name, each]) => [name, withPlaceholdersFilled(each, values)]),
+  );
 }
 
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !(value instanceof Digits);
+  typeof value === 'object' && value !== null && !(value instanceof LongInteger);
 
-export const memberAt = (value: unknown, path: readonly string[]): unknown =>
+export const valueAtFieldPath = (value: unknown, path: readonly string[]): unknown =>
   path.reduce((inner, name) => (isObject(inner) && Object.hasOwn(inner, name) ? inner[name] : undefined), value);
 
 /** Returns the value at a dotted name such as `metadata.order`. */
-export const fieldOf = (value: unknown, dotted: string): unknown => memberAt(value, dotted.split('.'));
+export const valueAtDottedName = (value: unknown, dotted: string): unknown =>
+  valueAtFieldPath(value, dotted.split('.'));
 
 /** Returns the value at a JSON pointer such as `/data/0/id`. */
-export const pointedAt = (value: unknown, pointer: string): unknown => memberAt(value, pathOf(pointer));
+export const valueAtJsonPointer = (value: unknown, pointer: string): unknown =>
+  valueAtFieldPath(value, pathOf(pointer));
 
 /** Returns a copy of the value with `field` at this path. */
 export function withField(value: unknown, [name, ...rest]: readonly string[], field: unknown): unknown {
   if (name === undefined) return field;
-  return { ...(isObject(value) ? value : {}), [name]: withField(memberAt(value, [name]), rest, field) };
+  return { ...(isObject(value) ? value : {}), [name]: withField(valueAtFieldPath(value, [name]), rest, field) };
 }
 
 /** Every string, number and boolean in a value, with its dotted name. */
@@ -53,7 +60,11 @@ export function leavesOf(value: unknown, name = ''): readonly (readonly [name: s
 }
 
 export const asText = (value: unknown): string | undefined =>
-  value === undefined || value === null ? undefined : isObject(value) ? jsonText(value) : String(value);
+  value === undefined || value === null
+    ? undefined
+    : isObject(value)
+      ? stringifyKeepingLongIntegers(value)
+      : String(value);
 
 /** The harness reads JSON by recursion, so it refuses values that are nested deeper than this. */
 export const MAX_NESTING = 256;
@@ -68,8 +79,8 @@ export function isTooDeep(value: unknown): boolean {
 export const isNestedTooDeeply = (text: string): boolean => text.length > MAX_NESTING && isTooDeep(parsedJson(text));
 
 /** Undefined if the text is not JSON, or is nested too deeply. Integers keep their digits. */
-export function jsonIn(text: string): unknown {
+export function parseUntrustedJson(text: string): unknown {
   const value = parsedJson(text);
   if (value === undefined || isTooDeep(value)) return undefined;
-  return hasLongInteger(text) ? parseExactly(text) : value;
+  return hasLongInteger(text) ? parseKeepingLongIntegers(text) : value;
 }

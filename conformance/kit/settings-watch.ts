@@ -24,7 +24,7 @@ export interface WatchPorts {
 }
 
 /** Returns the settings in a response to `log.settings`. A log that lacks this optional method has none. */
-export function settingsOver(response: Promise<unknown>): Promise<readonly Setting[]> {
+export function settingsInLogResponse(response: Promise<unknown>): Promise<readonly Setting[]> {
   return response.then(
     (result) => (isObject(result) && Array.isArray(result.settings) ? result.settings.filter(isSetting) : []),
     (error: unknown) => (isObject(error) && error.code === ERROR_CODES.methodNotFound ? [] : Promise.reject(error)),

@@ -3,21 +3,21 @@
  * and stops at the first step without which it cannot go on.
  *
  * Each call of `note(name, isRight, message, fix)` prints one line for the user. The fix is printed only if the step is wrong. The step `sight` says how
- * effects are observed, and `claims` are the capabilities that the sink declares. `noteIntroduction` prints the steps that check the response to `initialize`.
+ * effects are observed, and `claims` are the capabilities that the sink declares. `checkInitializeResponse` prints the steps that check the response to `initialize`.
  */
 
-import { type NoteStep, noteIntroduction } from '../harness/runner/doctor.ts';
+import { checkInitializeResponse, type RecordCheckupStep } from '../harness/runner/doctor.ts';
 import { KNOWN_CAPABILITIES } from '../kit/contract/sink-methods.ts';
 import { CAPABILITY_CASES } from './cases/capabilities.ts';
-import { whyNotMet } from './cases/steps/needs.ts';
+import { whyNeedsAreNotMet } from './cases/steps/needs.ts';
 import { runSinkCase } from './cases/steps/sink-case.ts';
-import { answerOf, codeOf, TestContext } from './cases/test-context.ts';
+import { decisionOrErrorOf, reasonCodeOfResponse, TestContext } from './cases/test-context.ts';
 import type { Trial } from './trial.ts';
 
 /** Runs the cases that try the declared capabilities. It prints each failure of the case itself, or one line if the case has none. */
-async function checkCapabilities(trial: Trial, note: NoteStep): Promise<void> {
+async function checkCapabilities(trial: Trial, note: RecordCheckupStep): Promise<void> {
   for (const testCase of CAPABILITY_CASES.filter(({ id }) => HARMLESS_CASES.includes(id))) {
-    if (whyNotMet(trial, testCase.needs) !== null) continue;
+    if (whyNeedsAreNotMet(trial, testCase.needs) !== null) continue;
     const before = trial.failures.length;
     await runSinkCase(testCase, trial);
     const broken = trial.failures.slice(before).filter(({ byMonitor }) => byMonitor !== true);
@@ -29,10 +29,10 @@ async function checkCapabilities(trial: Trial, note: NoteStep): Promise<void> {
 /** The two cases that the doctor runs. They were chosen because they neither kill nor stop the sink. */
 const HARMLESS_CASES = ['claims-are-honoured', 'the-clock-is-driven'];
 
-export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
+export async function sinkDoctor(trial: Trial, note: RecordCheckupStep): Promise<void> {
   const { sink, sinkId, capabilities } = await trial.start();
   note('initialize', true, `${sink.name} ${sink.version}, sinkId ${sinkId}`);
-  noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
+  checkInitializeResponse(note, trial.incarnations, KNOWN_CAPABILITIES);
   if (!capabilities.prepare) {
     note('prepare', true, 'it declares that it cannot prepare: the strict profile is refused to it');
     return;
@@ -58,14 +58,14 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   const prepared = await trial.driver.prepare(child);
   note(
     'sink.prepare',
-    answerOf(prepared) === 'PREPARED',
-    `it answers ${answerOf(prepared)}${prepared.kind === 'answered' && prepared.result.reasonCode !== undefined ? ` ${prepared.result.reasonCode}` : ''}`,
+    decisionOrErrorOf(prepared) === 'PREPARED',
+    `it answers ${decisionOrErrorOf(prepared)}${prepared.kind === 'answered' && prepared.result.reasonCode !== undefined ? ` ${prepared.result.reasonCode}` : ''}`,
     // EF-023 says that the sink computes another digest for the act. EF-040 says that it finds the handle invalid.
-    codeOf(prepared) === 'EF-023'
+    reasonCodeOfResponse(prepared) === 'EF-023'
       ? `its digest is ${child.handle.actDigest}: "sha256:" and the hex of SHA-256 over the RFC 8785 JSON of ${JSON.stringify(child.act)}`
       : 'a good handle must be PREPARED: EF-040 is its signature (over the RFC 8785 JSON of the handle without signature) or what it binds; see docs/adapter.md',
   );
-  if (answerOf(prepared) !== 'PREPARED') return;
+  if (decisionOrErrorOf(prepared) !== 'PREPARED') return;
   const isReserved = capabilities.reservesAt === 'sink' || context.isReserved(child);
   note(
     'reservation',
@@ -76,7 +76,7 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
       : `it must be there within the settle time, as ${trial.effectSourceName} sees it, or declare reservesAt sink`,
   );
   trial.driver.decide(child, 'COMMIT');
-  const answer = answerOf(await trial.driver.commit(child));
+  const answer = decisionOrErrorOf(await trial.driver.commit(child));
   // `settle` lets time pass until the sink has no work left for the child, since a sink may post after its response.
   if (answer !== 'EFFECTUATED') await context.settle(child);
   const postsLater = answer !== 'EFFECTUATED' && (await trial.driver.status(child)).state === 'EFFECTUATED';

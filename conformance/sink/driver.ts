@@ -23,7 +23,7 @@ import type { TrialOptions } from '../harness/trial.ts';
 import { CouldNotRun, NotReached } from '../io/could-not-run.ts';
 import {
   type Capabilities,
-  SINK_RIGHTS,
+  SINK_LOG_PERMISSIONS,
   type SinkAnswer,
   type SinkMethod,
   type SinkMethods,
@@ -42,7 +42,7 @@ import type { SinkTrialSettings } from './trial-settings.ts';
 /** What the driver needs of its trial. */
 export interface DriverContext {
   readonly options: TrialOptions;
-  readonly variant: SinkTrialSettings;
+  readonly trialSettings: SinkTrialSettings;
   /** The name of the trial. Every id that is issued begins with it. */
   readonly name: string;
   readonly timeoutFactor: number;
@@ -93,12 +93,12 @@ export class SinkDriver {
       reportUnissued: context.reportUnissued,
       now: () => this.time.now(),
       hasVirtualClock: () => this.time.hasVirtualClock,
-      // `pullPlug` kills the sink at once, also while requests are open.
-      kill: () => this.incarnations.pullPlug(),
+      // `killAtOnce` kills the sink at once, also while requests are open.
+      kill: () => this.incarnations.killAtOnce(),
       isReservedAtProvider: (handleId) => this.service.provider.openFor(handleId).length > 0,
-      visibilityOfReservations: () => this.observer.reservations,
+      visibilityOfReservations: () => this.observer.reservationVisibility,
     });
-    this.service = new Service(this.traceWriter, SINK_RIGHTS);
+    this.service = new Service(this.traceWriter, SINK_LOG_PERMISSIONS);
     this.incarnations = context.connect({
       serve: (method, params) => {
         this.time.noteCall();
@@ -126,7 +126,7 @@ export class SinkDriver {
   /** Starts the sink, and returns its response to `initialize`. A sink without a virtual clock is restarted on the wall clock. */
   async start(): Promise<SinkResult<'initialize'>> {
     const { incarnations, time } = this;
-    const { options, name, variant, dataDir } = this.context;
+    const { options, name, trialSettings: variant, dataDir } = this.context;
     let sink = await incarnations.start(time.sinkTime());
     /** A scripted crash may hit a call that the sink makes while it starts. Each such crash happens only once. */
     while (sink === undefined) {
@@ -145,7 +145,7 @@ export class SinkDriver {
       const why = `it verifies handles with ${signatures?.join(', ')}; the contract has Ed25519 and HS256`;
       throw new CouldNotRun('adapter', why);
     }
-    this.issuer ??= new Issuer(sink.sinkId, name, algorithm, options.compositeCache, variant.firstTurn);
+    this.issuer ??= new Issuer(sink.sinkId, name, algorithm, options.compositeCache, variant.firstEdgeCaseIndex);
     // `open` returns how many ms an effect takes to become visible, and the trial's waits grow by that time.
     time.allowForSettling(await this.observer.open({ ...options, dataDir }));
     return sink;
@@ -179,7 +179,7 @@ export class SinkDriver {
 
   // ---- the coordinator ----------------------------------------------------------------------------------------------
 
-  get issuing(): Issuer {
+  get handleIssuer(): Issuer {
     if (this.issuer === undefined) throw new CouldNotRun('harness', 'nothing can be issued before a start');
     return this.issuer;
   }
@@ -187,7 +187,7 @@ export class SinkDriver {
   /** Issues a new composite with signed handles, and records it in the trace. The sink is not told of it yet. */
   issue(compositeOptions: CompositeOptions = {}): IssuedComposite {
     const ttlMs = this.time.ttlMs(this.capabilities, compositeOptions.ttlMs);
-    const composite = this.issuing.composite(this.time.sinkTime(), { ...compositeOptions, ttlMs });
+    const composite = this.handleIssuer.composite(this.time.sinkTime(), { ...compositeOptions, ttlMs });
     this.traceWriter.children.issued.push(...composite.children);
     this.context.recorder.record(this.time.now(), 'engine', composite, {
       type: 'composite.issued',
@@ -209,12 +209,12 @@ export class SinkDriver {
     const { traceWriter, time } = this;
     const params = {
       ...identifyingFields(child, overrides),
-      hint: 'hint' in overrides ? overrides.hint : this.issuing.hintFor(child),
+      hint: 'hint' in overrides ? overrides.hint : this.handleIssuer.hintFor(child),
       ttlMs: overrides.ttlMs ?? child.ttlMs,
     };
     const handleId = handleIdOf(params.handle);
     const knownToSink = this.setup.asKnownTo(this.incarnations.introduction.sinkId, time.sinkTime());
-    traceWriter.presents(child, handleId);
+    traceWriter.notePresented(child, handleId);
     this.context.recorder.record(time.now(), 'coordinator', child, { type: 'prepare.sent' });
     traceWriter.record(child, { type: 'prepare.received', truth: expectedVerification(child, params, knownToSink) });
     const sentAt = time.now();

@@ -32,7 +32,7 @@ export interface PresentedHandle {
   readonly handle: unknown;
 }
 
-export const keyOf = ({ compositeId, childId }: Pick<IssuedChild, 'compositeId' | 'childId'>): string =>
+export const keyOfChildIds = ({ compositeId, childId }: Pick<IssuedChild, 'compositeId' | 'childId'>): string =>
   `${compositeId}\n${childId}`;
 
 export function expectedVerification(
@@ -46,7 +46,7 @@ export function expectedVerification(
   return verifyHandle(
     handle,
     {
-      act: known.staged.get(keyOf(child)) as JsonValue | undefined,
+      act: known.staged.get(keyOfChildIds(child)) as JsonValue | undefined,
       sinkId: known.sinkId,
       compositeId,
       compositeDigest,
@@ -72,7 +72,7 @@ function isAsIssued(
     presented.compositeId === child.compositeId &&
     presented.compositeDigest === child.compositeDigest &&
     presented.childId === child.childId &&
-    staged.get(keyOf(child)) === child.act &&
+    staged.get(keyOfChildIds(child)) === child.act &&
     store === 'up' &&
     !revoked.has(child.handle.handleId) &&
     at < child.handle.expiresAt

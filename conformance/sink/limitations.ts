@@ -4,7 +4,7 @@
  */
 
 import { type Remark, remark } from '../../properties/results/remarks/index.ts';
-import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
+import { POWER_LOSS_NOT_TESTED_TEXT } from '../harness/power/coverage.ts';
 import type { SummaryInput } from '../harness/role.ts';
 import type { Capabilities } from '../kit/contract/sink-methods.ts';
 import { LONG_TIME_CASES } from './cases/long-times.ts';
@@ -44,7 +44,7 @@ export function limitationsOfSink(
         ]),
     ...(callsMockProvider && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
     ...(hasVirtualClock ? [] : [hasTriedProcessClock ? WITHOUT_LONG_PROMISES : WITHOUT_VIRTUAL_CLOCK]),
-    WITHOUT_POWER_LOSS,
+    POWER_LOSS_NOT_TESTED_TEXT,
     ...(reservesAt === 'sink' ? ['the reservations, since the sink keeps them itself'] : []),
     ...(compensation ? [] : ['the handle of a compensation (CEF-CMP-04): it has no capability compensation']),
   ];

@@ -7,15 +7,15 @@ import type { Observation } from '../../model/observation.ts';
 import { reason } from '../../properties/results/reasons/index.ts';
 import type { IssuedChild } from '../harness/simulated/issuer.ts';
 import type { SinkMethod, SinkParams, SinkResult } from '../kit/contract/sink-methods.ts';
-import { keyOf } from './expected-verification.ts';
+import { keyOfChildIds } from './expected-verification.ts';
 import { handleField, handleIdOf } from './presented-handle.ts';
 import {
   type ChildResponse,
   findingsIn,
+  missingEffectFinding,
   type ReceiptIds,
   type ResponseFinding,
   reportsEffect,
-  withoutEffect,
 } from './response-rules.ts';
 import { PossibleStates } from './schedules/possible-states.ts';
 
@@ -113,7 +113,7 @@ export class ResponseMonitor {
     const due = [...this.unverified];
     return (snapshot) => {
       for (const { compositeId, childId, method } of due)
-        if (snapshot.effects(compositeId, childId)?.length === 0) this.reportOnce([withoutEffect(method)]);
+        if (snapshot.effects(compositeId, childId)?.length === 0) this.reportOnce([missingEffectFinding(method)]);
       this.unverified = this.unverified.filter((each) => !due.includes(each));
     };
   }
@@ -129,7 +129,8 @@ export class ResponseMonitor {
   }
 
   private noteRequest(ids: ChildIds, { sinkTime }: ResponseSnapshot): void {
-    if (sinkTime !== null && !this.firstRequestAt.has(keyOf(ids))) this.firstRequestAt.set(keyOf(ids), sinkTime);
+    if (sinkTime !== null && !this.firstRequestAt.has(keyOfChildIds(ids)))
+      this.firstRequestAt.set(keyOfChildIds(ids), sinkTime);
   }
 
   private checkHandleRequest(
@@ -140,8 +141,9 @@ export class ResponseMonitor {
   ): void {
     this.noteRequest(request, snapshot);
     const isPrepare = method === 'sink.prepare';
-    if (isPrepare && response.state === 'PREPARED') this.promised.set(keyOf(request), idsOf(request, snapshot.sinkId));
-    const promise = this.promised.get(keyOf(request));
+    if (isPrepare && response.state === 'PREPARED')
+      this.promised.set(keyOfChildIds(request), idsOf(request, snapshot.sinkId));
+    const promise = this.promised.get(keyOfChildIds(request));
     const child = snapshot.childOf(request.compositeId, request.childId);
     // The response to a prepare is a vote on its handle, and a wrong handle may be refused. Neither tells the state of the child.
     const checksState = !isPrepare && hasHandleOfChild(request, child, promise);
@@ -166,8 +168,9 @@ export class ResponseMonitor {
       findingsIn(method, response, {
         hasEffect: effects === null ? null : effects.length > 0,
         possible: canKnowState ? this.possible.of(trace, ids, snapshot.isRefusedPermanently(child)) : null,
-        about: receiptIds,
-        made: sinkTime === null ? null : { from: this.firstRequestAt.get(keyOf(ids)) ?? 0, to: sinkTime },
+        acceptedReceiptIds: receiptIds,
+        receiptTimeSpan:
+          sinkTime === null ? null : { from: this.firstRequestAt.get(keyOfChildIds(ids)) ?? 0, to: sinkTime },
       }),
     );
   }

@@ -41,16 +41,16 @@ export interface KnownOfChild {
   /** The states that the child may be in. It is null if the state is not checked at this response. */
   readonly possible: readonly ChildState[] | null;
   /** A receipt must have one of these sets of ids. */
-  readonly about: readonly ReceiptIds[];
+  readonly acceptedReceiptIds: readonly ReceiptIds[];
   /** The span of the sink's virtual time in which a receipt may have been made. It is null in real time. */
-  readonly made: { readonly from: number; readonly to: number } | null;
+  readonly receiptTimeSpan: { readonly from: number; readonly to: number } | null;
 }
 
 /** Whether the response reports an effect, by its state or in its receipt (CEF-COO-12). */
 export const reportsEffect = ({ state, receipt }: ChildResponse): boolean =>
   state === 'EFFECTUATED' || receipt?.decision === 'EFFECTUATED' || receipt?.effectId !== undefined;
 
-export const withoutEffect = (method: string): ResponseFinding => ({
+export const missingEffectFinding = (method: string): ResponseFinding => ({
   clause: 'CEF-COO-12',
   saw: `its answer to ${method} tells of an effect that the provider does not have`,
 });
@@ -67,10 +67,10 @@ const BOUND_BY: Readonly<Record<keyof ReceiptIds, Rule>> = {
 
 export function findingsIn(method: string, response: ChildResponse, known: KnownOfChild): readonly ResponseFinding[] {
   return [
-    ...(known.hasEffect === false && reportsEffect(response) ? [withoutEffect(method)] : []),
+    ...(known.hasEffect === false && reportsEffect(response) ? [missingEffectFinding(method)] : []),
     ...codeFindings(method, response),
     ...stateFindings(method, response, known),
-    ...(response.receipt === undefined ? [] : receiptFindings(method, response.receipt, known.about)),
+    ...(response.receipt === undefined ? [] : receiptFindings(method, response.receipt, known.acceptedReceiptIds)),
     ...(response.receipt === undefined ? [] : contentFindings(method, response.state, response.receipt, known)),
   ];
 }
@@ -100,7 +100,7 @@ function contentFindings(
   method: string,
   state: string,
   { decision, at }: Receipt,
-  { made, hasEffect }: KnownOfChild,
+  { receiptTimeSpan: made, hasEffect }: KnownOfChild,
 ): readonly ResponseFinding[] {
   const about = `the receipt in its answer to ${method}`;
   const saw = [

@@ -23,7 +23,7 @@ import {
 import { builtinSink, SINK_MUTANTS } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { pathCoverage } from './cases/paths.ts';
-import { isOptional, whyNotMet } from './cases/steps/needs.ts';
+import { isOptionalNeed, whyNeedsAreNotMet } from './cases/steps/needs.ts';
 import { runSinkCase, type SinkCase } from './cases/steps/sink-case.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
@@ -77,7 +77,7 @@ export const SINK = defineRole({
   groupOf({ profile, needs = [] }) {
     if (profile !== undefined)
       return { targets: profile === 'mitigation' ? 'sinks that cannot reserve' : 'sinks that compensate' };
-    return needs.some(isOptional) ? { targets: 'stdio targets and sinks with optional capabilities' } : undefined;
+    return needs.some(isOptionalNeed) ? { targets: 'stdio targets and sinks with optional capabilities' } : undefined;
   },
   builtin: builtinSink,
   mutants: SINK_MUTANTS,
@@ -103,7 +103,7 @@ export const SINK = defineRole({
     // `finality doctor` has no case, and uses plain payments.
     const firstEdgeCase = isPlain || testCase === undefined ? undefined : firstEdgeCaseOf(testCase.id);
     // A case also has the settings of its trial, such as `withoutMonitors`.
-    const settings: SinkTrialSettings = { ...testCase, firstTurn: firstEdgeCase };
+    const settings: SinkTrialSettings = { ...testCase, firstEdgeCaseIndex: firstEdgeCase };
     return new Trial(options, settings);
   },
   learn: ({ capabilities, effectSourceName, needsPlainActs, hasTriedProcessClock }) => ({
@@ -112,7 +112,8 @@ export const SINK = defineRole({
     isPlain: needsPlainActs,
     hasTriedProcessClock,
   }),
-  notApplicable: (testCase, trial) => whyWrongProfile(testCase, trial.capabilities) ?? whyNotMet(trial, testCase.needs),
+  notApplicable: (testCase, trial) =>
+    whyWrongProfile(testCase, trial.capabilities) ?? whyNeedsAreNotMet(trial, testCase.needs),
   async run(testCase, trial) {
     // A `fatalReason` also stops the runner from running the later cases.
     trial.fatalReason = whyEffectsAreUnusable(trial) ?? trial.fatalReason;

@@ -4,7 +4,7 @@
  */
 import type { Act } from '../harness/simulated/acts.ts';
 import type { IssuedChild } from '../harness/simulated/issuer.ts';
-import { keyOf, type SinkKnowledge } from './expected-verification.ts';
+import { keyOfChildIds, type SinkKnowledge } from './expected-verification.ts';
 
 export class SinkSetup {
   private readonly staged = new Map<string, Act>();
@@ -12,7 +12,7 @@ export class SinkSetup {
   private store: 'up' | 'down' = 'up';
 
   stage(child: IssuedChild, act: Act): void {
-    this.staged.set(keyOf(child), act);
+    this.staged.set(keyOfChildIds(child), act);
   }
 
   revoke({ handle }: IssuedChild): void {

@@ -21,7 +21,7 @@ const REPLY_LOST = 'reply of the provider lost';
  * When a reservation can be observed: at once if the sink calls `world.reserve`, later if a probe or the sink's own report shows it,
  * and never if the sink keeps it in a ledger of its own.
  */
-export type Visibility = 'at once' | 'later' | 'never';
+export type ReservationVisibility = 'at once' | 'later' | 'never';
 
 /** What the trace writer needs of the driver. */
 export interface TraceWriterContext {
@@ -34,7 +34,7 @@ export interface TraceWriterContext {
   /** Kills the sink, and returns false if it was down already. */
   kill(): boolean;
   isReservedAtProvider(handleId: string): boolean;
-  visibilityOfReservations(): Visibility;
+  visibilityOfReservations(): ReservationVisibility;
 }
 
 /** What the trace says of a child so far. */
@@ -90,7 +90,7 @@ export class TraceWriter implements TraceListener {
    * it. A child that gets a new handle is a new *version* with the same ids. The monitors follow one handle of a child at a time, so
    * nothing more is recorded for earlier versions, unless they have a promise.
    */
-  presents(child: IssuedChild, handleId: string): void {
+  notePresented(child: IssuedChild, handleId: string): void {
     const { children, promises } = this;
     for (const earlier of children.earlierVersionsOf(child))
       if (!promises.has(earlier)) children.presented.delete(earlier);

@@ -11,7 +11,7 @@ export interface SinkTrialSettings {
   readonly withoutMonitors?: true;
   readonly movesProcessClock?: true;
   /** The index of the JSON edge case with which the payments begin (`harness/simulated/acts.ts`). If absent, they have none. */
-  readonly firstTurn?: number | undefined;
+  readonly firstEdgeCaseIndex?: number | undefined;
 }
 
 export const propertiesOf = ({

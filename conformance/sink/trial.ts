@@ -10,7 +10,7 @@ import type { Incarnations } from '../harness/process/incarnations.ts';
 import { ProcessClock } from '../harness/process/process-clock.ts';
 import { RealTimeWatch } from '../harness/process/real-time-watch.ts';
 import type { Identity, TrialCheck, TrialOptions } from '../harness/trial.ts';
-import { CannotStart, Unanswered } from '../io/could-not-run.ts';
+import { CannotStart, UnansweredCall } from '../io/could-not-run.ts';
 import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
 import { SinkDriver } from './driver.ts';
@@ -60,7 +60,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     const variables = () => this.processClock?.variables;
     this.driver = new SinkDriver({
       options,
-      variant: trialSettings,
+      trialSettings,
       name,
       timeoutFactor,
       dataDir,
@@ -125,7 +125,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     try {
       return await this.driver.start();
     } catch (error) {
-      const isCausedBySink = error instanceof CannotStart || error instanceof Unanswered;
+      const isCausedBySink = error instanceof CannotStart || error instanceof UnansweredCall;
       if (!isCausedBySink || processClock?.variables.FINALITY_FENCE === undefined) throw error;
       processClock.giveUp(`it does not start on the harness's clock: ${error.message}`);
       await this.incarnations.stopForRestart();

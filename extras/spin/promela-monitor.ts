@@ -9,7 +9,7 @@ import { NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { Observer } from '../../sims/model-checker/observer.ts';
 
 /** Column 0 of the table stands for all observations that change nothing. */
-export interface SmallMonitor {
+export interface MonitorLookupTable {
   /**
    * The entry at `(global * localStates + local) * columns + column` is twice the next `global * localStates + local`, plus 1 if the
    * property is violated.
@@ -38,7 +38,7 @@ export function monitorOf(
   observer: Observer,
   observations: readonly ExportedObservation[],
   childCount: number,
-): SmallMonitor {
+): MonitorLookupTable {
   const globalStates: number[] = [];
   const localStates: number[] = [];
   const numberIn = (all: number[], value: number) => {

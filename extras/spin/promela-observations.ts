@@ -3,15 +3,15 @@
  * makes it, and on the group of the child, but a machine's table is shared by all heads and children. So the tables hold one number, which
  * stands for a list of observation ids, one for each head and group. The exported array `means` resolves it.
  */
-import { GROUPS, type Group } from '../../model/outputs.ts';
+import { CHILD_GROUPS, type ChildGroup } from '../../model/outputs.ts';
 import type { Assembly } from '../../sims/model-checker/assembly.ts';
 import type { Observer } from '../../sims/model-checker/observer.ts';
-import type { ExportedObservation, SmallMonitor } from './promela-monitor.ts';
+import type { ExportedObservation, MonitorLookupTable } from './promela-monitor.ts';
 
 export class ObservationNumbers {
   /** So many heads are told apart. With two composites, each has only one head. */
   readonly headCount: number;
-  readonly groups: readonly Group[];
+  readonly groups: readonly ChildGroup[];
   private readonly observer: Observer;
   private readonly observationsByNumber: (readonly ExportedObservation[])[] = [];
   private readonly numbers = new Map<string, number>();
@@ -19,7 +19,7 @@ export class ObservationNumbers {
   constructor({ heads, composites, kinds }: Assembly, observer: Observer) {
     this.observer = observer;
     this.headCount = composites === 2 ? 1 : heads;
-    const found = GROUPS.filter((group) => kinds?.some((kind) => kind.group === group));
+    const found = CHILD_GROUPS.filter((group) => kinds?.some((kind) => kind.group === group));
     this.groups = found.length === 0 ? ['preparing'] : found;
     /** The number 0 stands for no observation, which has the id -1. */
     this.number(false, () => -1);
@@ -48,7 +48,7 @@ export class ObservationNumbers {
   }
 
   /** Returns the monitor's column for each number, head and group, at the index `(number * headCount + head) * groups + group`. */
-  columnsIn(monitor: SmallMonitor): readonly number[] {
+  columnsIn(monitor: MonitorLookupTable): readonly number[] {
     return this.observationsByNumber
       .flat()
       .map((each) => (each.observationId < 0 ? 0 : monitor.columnOf(each.observationId)));

@@ -13,10 +13,10 @@ import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused } from '../../model/machine/table.ts';
 import {
   type Assembly,
-  crashesAnywhere,
-  isEdited,
+  isMachineEditedByDraft,
   type MachineRole,
-  type Spontaneous,
+  mayHeadCrashInAnyState,
+  type SpontaneousEvent,
 } from '../../sims/model-checker/assembly.ts';
 import { type ObservedParty, type Observer, partyOfHead } from '../../sims/model-checker/observer.ts';
 import type { ObservationNumbers } from './promela-observations.ts';
@@ -24,8 +24,8 @@ import {
   delayedWriteOf,
   type LogEventOfAccess,
   logEventsOfAccess,
+  type NumberedMachine,
   type PromelaTables,
-  type SmallMachine,
 } from './promela-tables.ts';
 
 export interface ExportContext {
@@ -68,7 +68,11 @@ const factHolds = ({ conditions }: ExportContext, name: string, composite: strin
 };
 
 /** Returns the Promela conditions under which an access reaches the log as this event. */
-export function askedWhen(exported: ExportContext, { when, unless, revoked }: LogEventOfAccess, composite: string) {
+export function promelaGuardsOfLogEvent(
+  exported: ExportContext,
+  { when, unless, revoked }: LogEventOfAccess,
+  composite: string,
+) {
   return [
     revoked !== undefined && `${revoked ? '' : '!'}revoked[${composite}]`,
     when !== undefined && factHolds(exported, when, composite),
@@ -95,7 +99,7 @@ function budgetUse({ assembly }: ExportContext, budget: string | undefined): rea
   return [`${name} < ${assembly.budgets[budget] ?? 0}`, `${name}++`];
 }
 
-const timersOf = ({ timers }: Assembly, { events }: SmallMachine) =>
+const timersOf = ({ timers }: Assembly, { events }: NumberedMachine) =>
   timers.flatMap((timer, index) => {
     const event = events.findIndex(({ type }) => type === `TIMER.${timer}`);
     return event < 0 ? [] : [{ timer, index, event }];
@@ -110,7 +114,7 @@ function atHead(exported: ExportContext, head: number): readonly string[] {
   const reacts = (event: number) => [...who, `event = ${event}`];
   const then = (which: number, event: number) => `then = ${1 + assembly.heads * event + which}`;
   const { revocation } = assembly;
-  const optionsOf = (each: Spontaneous): readonly string[] => {
+  const optionsOf = (each: SpontaneousEvent): readonly string[] => {
     const [hasBudget, spend] = budgetUse(exported, each.budget);
     if (each.head !== undefined && each.head !== head) return [];
     if (each.effect === 'revoke composite') {
@@ -119,10 +123,12 @@ function atHead(exported: ExportContext, head: number): readonly string[] {
       const event = tables.head.event(eventOf(each));
       const second = assembly.composites !== 2 && assembly.heads === 2;
       const statements = [spend, `revoked[${composite}] = 1`, ...reacts(event), second && then(1, event)];
-      const observed = observationNumbers.number(false, () => observer.emitted('engine', 0, { type: 'revoked' }, false));
+      const observed = observationNumbers.number(false, () =>
+        observer.emitted('engine', 0, { type: 'revoked' }, false),
+      );
       return [
         option(
-          [hasBudget, !isEdited(assembly, 'head') && `!revoked[${composite}]`],
+          [hasBudget, !isMachineEditedByDraft(assembly, 'head') && `!revoked[${composite}]`],
           [...statements, `first = ${observed}`],
           each.name,
         ),
@@ -135,7 +141,7 @@ function atHead(exported: ExportContext, head: number): readonly string[] {
     if (each.effect === 'crash') {
       const stops = [`abandon(head_pending[${head}], ${composite})`, `head_timers[${head}] = 0`, `${isDown} = 1`];
       const statements = [spend, ...stops, ...reacts(event), observes(observer.crashed)];
-      return [option([...mayHappen, !crashesAnywhere(assembly) && handles(event)], statements, each.name)];
+      return [option([...mayHappen, !mayHeadCrashInAnyState(assembly) && handles(event)], statements, each.name)];
     }
     if (each.effect === 'restart') {
       const conditions = [hasBudget, isDown];
@@ -180,7 +186,7 @@ function atHead(exported: ExportContext, head: number): readonly string[] {
   ];
 }
 
-function eventOf({ name, event }: Spontaneous): EventObject {
+function eventOf({ name, event }: SpontaneousEvent): EventObject {
   if (event === undefined) throw new MachineRefused(`the export to Promela cannot say that ${name}`);
   return event;
 }
@@ -242,7 +248,7 @@ function abandonedWriteOptions(exported: ExportContext): readonly string[] {
       const writes = abandonedWrites.findIndex((each) => each.stage === 'write' && each.accesses[0] === accesses[0]);
       return logEventsOfAccess(assembly, access, caller).map((asked) =>
         option(
-          [`stray[${slot}] > 0`, ...askedWhen(exported, asked, String(composite))],
+          [`stray[${slot}] > 0`, ...promelaGuardsOfLogEvent(exported, asked, String(composite))],
           [
             ...takes,
             `asked = ${tables.log.event(asked.event)}`,
@@ -283,7 +289,7 @@ function atChild(exported: ExportContext, i: number): readonly string[] {
       const ids = observer.delivered(alphabet.indexOf(eventKey(child.events[event] as EventObject)));
       const [first = 0, second = 0] = ids.map((observed) => observationNumbers.number(true, () => observed));
       // A faulty sink applies a decision to its child of the other composite too. `first` is 0 unless this message is a decision.
-      const isMistaken = assembly.endsWhateverIsPending === true && assembly.composites === 2 && first !== 0;
+      const isMistaken = assembly.sinkMisappliesDecisions === true && assembly.composites === 2 && first !== 0;
       return option(
         [isUp, `(to_child[${i}] >> ${number}) & 1`, guard, handlesEvent('child', `child[${i}]`, event)],
         [
@@ -300,7 +306,7 @@ function atChild(exported: ExportContext, i: number): readonly string[] {
       ...revoked.map((event) => deliver(event, `handle_revoked[${i}]`)),
     ];
   });
-  const optionsOf = (each: Spontaneous): readonly string[] => {
+  const optionsOf = (each: SpontaneousEvent): readonly string[] => {
     const [hasBudget, spend] = budgetUse(exported, each.budget);
     const condition = each.when !== undefined && factHolds(exported, each.when, String(composite));
     if (each.at === 'leg')
@@ -345,7 +351,7 @@ function atChild(exported: ExportContext, i: number): readonly string[] {
       case 'revoke handle': {
         const observed = observes(observer.emitted('engine', 0, { type: 'revoked' }, true));
         const statements = [spend, `handle_revoked[${i}] = 1`, ...reacts(event), observed];
-        const isNew = !isEdited(assembly, 'child') && `!handle_revoked[${i}]`;
+        const isNew = !isMachineEditedByDraft(assembly, 'child') && `!handle_revoked[${i}]`;
         return [
           option([hasBudget, isNew, isUp], statements, each.name),
           option([hasBudget, isNew, `down[${i}]`], [...statements, 'goes = TOLD'], 'and it is down'),
@@ -390,7 +396,9 @@ function lossesAt(exported: ExportContext, i: number): readonly string[] {
   const { assembly, observer, observationNumbers, tables } = exported;
   if (assembly.loss === undefined) return [];
   const [hasBudget, spend] = budgetUse(exported, assembly.loss);
-  const lost = observationNumbers.number(true, () => observer.emitted('engine', 0, { type: 'fault', fault: 'message lost' }, true));
+  const lost = observationNumbers.number(true, () =>
+    observer.emitted('engine', 0, { type: 'fault', fault: 'message lost' }, true),
+  );
   return (['to_child', 'to_leg'] as const).flatMap((link) =>
     (link === 'to_child' ? tables.toChild : tables.toLeg).map((message, number) =>
       option(

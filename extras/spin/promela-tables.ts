@@ -7,10 +7,10 @@ import { accessStartedOn } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import { type CompositeMessage, LOG_REPLIES, type LogAccess, type LogReply, type Output } from '../../model/outputs.ts';
-import type { Assembly, Caller, ChildKind, LogEvent, MachineRole } from '../../sims/model-checker/assembly.ts';
+import type { Assembly, ChildKind, LogCaller, LogEvent, MachineRole } from '../../sims/model-checker/assembly.ts';
 
 /** `next` and `outputs` have the index `state * events.length + event`. The next state is `states.length` if the event is ignored. */
-export interface SmallMachine {
+export interface NumberedMachine {
   readonly states: readonly { readonly key: string; readonly tags: ReadonlySet<string> }[];
   readonly events: readonly EventObject[];
   readonly next: readonly number[];
@@ -23,8 +23,8 @@ export interface LogEventOfAccess extends LogEvent {
   readonly revoked?: boolean;
 }
 
-export interface SmallAccess {
-  readonly caller: Caller;
+export interface ExportedLogAccess {
+  readonly caller: LogCaller;
   readonly access: LogAccess;
   /** The access may reach the log as one of these events. The caller gets the reply `unknown` if no answer comes. */
   readonly asked: readonly LogEventOfAccess[];
@@ -32,16 +32,16 @@ export interface SmallAccess {
   readonly unknown: LogReply;
 }
 
-export interface PromelaTables extends Readonly<Record<MachineRole, SmallMachine>> {
+export interface PromelaTables extends Readonly<Record<MachineRole, NumberedMachine>> {
   readonly kinds: readonly ChildKind[];
   readonly toChild: readonly CompositeMessage[];
   readonly toLeg: readonly CompositeMessage[];
-  readonly accesses: readonly SmallAccess[];
+  readonly accesses: readonly ExportedLogAccess[];
 }
 
 const DEFAULT_KIND: ChildKind = { group: 'preparing', verification: 'ok' };
 /** This empty machine serves drafts that have no operator. */
-const NO_OPERATOR: SmallMachine = { states: [], events: [], next: [], outputs: [], event: () => 0 };
+const NO_OPERATOR: NumberedMachine = { states: [], events: [], next: [], outputs: [], event: () => 0 };
 
 export function tablesOf(assembly: Assembly): PromelaTables {
   const tables = {
@@ -123,13 +123,13 @@ const distinct = (events: readonly EventObject[]): EventObject[] => [
 const startsOf = (kinds: readonly ChildKind[]): number[] => [...new Set(kinds.map(({ start = 0 }) => start))];
 
 /** Returns the Promela initializer of the children's states, or nothing if all children begin in the same state. */
-export function startsText({ kinds }: PromelaTables): string {
+export function initialChildStatesText({ kinds }: PromelaTables): string {
   const starts = startsOf(kinds);
   return starts.length === 1 ? '' : ` = { ${kinds.map(({ start = 0 }) => starts.indexOf(start)).join(', ')} }`;
 }
 
 /** Returns the part of a machine that these events can reach. */
-function reachablePart(table: MachineTable, inputs: readonly EventObject[], starts = [table.initial]): SmallMachine {
+function reachablePart(table: MachineTable, inputs: readonly EventObject[], starts = [table.initial]): NumberedMachine {
   const events = distinct(inputs);
   const numbers = events.map((event) => table.event(event));
   const reached = [...starts];
@@ -163,17 +163,20 @@ function reachablePart(table: MachineTable, inputs: readonly EventObject[], star
   };
 }
 
-function sentBy<T extends Output['type']>({ outputs }: SmallMachine, type: T): readonly Extract<Output, { type: T }>[] {
+function sentBy<T extends Output['type']>(
+  { outputs }: NumberedMachine,
+  type: T,
+): readonly Extract<Output, { type: T }>[] {
   return outputs.flat().filter((output): output is Extract<Output, { type: T }> => output.type === type);
 }
 
-function messagesOf(assembly: Assembly, machine: SmallMachine, to: 'child' | 'leg'): readonly CompositeMessage[] {
+function messagesOf(assembly: Assembly, machine: NumberedMachine, to: 'child' | 'leg'): readonly CompositeMessage[] {
   const sent = sentBy(machine, 'send').map(({ message }) => [assembly.messageKey(message, to), message] as const);
   /** Of the messages with the same key, the first is kept. */
   return [...new Map(sent.toReversed()).values()].toReversed();
 }
 
-function accessesOf(assembly: Assembly, machine: SmallMachine, caller: Caller): readonly SmallAccess[] {
+function accessesOf(assembly: Assembly, machine: NumberedMachine, caller: LogCaller): readonly ExportedLogAccess[] {
   const accesses = new Map(sentBy(machine, 'call').map(({ access }) => [JSON.stringify(access), access]));
   return [...accesses.values()].map((access) => ({
     caller,
@@ -185,7 +188,11 @@ function accessesOf(assembly: Assembly, machine: SmallMachine, caller: Caller): 
 }
 
 /** Returns the events as which an access may reach the log. If they depend on the composite's handle, both cases are listed. */
-export function logEventsOfAccess(assembly: Assembly, access: LogAccess, caller: Caller): readonly LogEventOfAccess[] {
+export function logEventsOfAccess(
+  assembly: Assembly,
+  access: LogAccess,
+  caller: LogCaller,
+): readonly LogEventOfAccess[] {
   const [current, revoked] = [false, true].map((isRevoked) => assembly.eventsAtLog(access, caller, isRevoked));
   if (current === undefined || revoked === undefined || JSON.stringify(current) === JSON.stringify(revoked))
     return current ?? [];

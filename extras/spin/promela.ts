@@ -11,19 +11,24 @@
 import { replyEventFor } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused } from '../../model/machine/table.ts';
-import { canLoseItsValue, LOG_REPLIES, type LogReply, type Output } from '../../model/outputs.ts';
+import { canBecomeRefusalWithoutValue, LOG_REPLIES, type LogReply, type Output } from '../../model/outputs.ts';
 import type { Assembly } from '../../sims/model-checker/assembly.ts';
 import { type ObservedParty, partyOfHead } from '../../sims/model-checker/observer.ts';
 import { ENGINE } from './promela-engine.ts';
 import { monitorOf } from './promela-monitor.ts';
 import { ObservationNumbers } from './promela-observations.ts';
-import { askedWhen, type ExportContext, type ExportedAbandonedWrite, stimuliText } from './promela-stimuli.ts';
+import {
+  type ExportContext,
+  type ExportedAbandonedWrite,
+  promelaGuardsOfLogEvent,
+  stimuliText,
+} from './promela-stimuli.ts';
 import {
   delayedWriteOf,
+  initialChildStatesText,
   logEventsOfAccess,
+  type NumberedMachine,
   type PromelaTables,
-  type SmallMachine,
-  startsText,
   tablesOf,
 } from './promela-tables.ts';
 
@@ -51,7 +56,7 @@ export function promela(assembly: Assembly, title: string): string {
   };
   /** This text and the next two number their observations as a side effect. So they must be made before the monitor's table. */
   const engine = ENGINE.replace('/* STIMULI */', stimuliText(exported).join('\n'))
-    .replace('/* STARTS */', startsText(tables))
+    .replace('/* STARTS */', initialChildStatesText(tables))
     .replace('/* ASKED */', askedText(exported).join('\n'))
     .replace('/* CONDITIONS */', conditionsText(exported).join('\n'));
   const machines = (['head', 'leg', 'child', 'operator'] as const).flatMap((kind) => machineText(kind, exported));
@@ -196,7 +201,9 @@ function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Expo
       case 'tell':
         return number('tell', tables.leg.event({ type: output.order }));
       case 'observe': {
-        const observed = observationNumbers.number(ofChild, (head) => observer.emitted(kind, head, output.observation, ofChild));
+        const observed = observationNumbers.number(ofChild, (head) =>
+          observer.emitted(kind, head, output.observation, ofChild),
+        );
         return observed === 0 ? [] : number('say', observed);
       }
       case 'answer':
@@ -227,7 +234,7 @@ function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Expo
   ];
 }
 
-const legend = (kind: string, { states, events }: SmallMachine): readonly string[] => [
+const legend = (kind: string, { states, events }: NumberedMachine): readonly string[] => [
   '',
   `/* ${kind}, states: ${states.map(({ key }, index) => `${index} ${placeOf(key)}`).join('; ')}`,
   `   events: ${events.map((event, index) => `${index} ${eventKey(event)}`).join('; ')} */`,
@@ -254,7 +261,10 @@ function accessesText({
     return {
       reply: reply === undefined ? LOG_REPLIES.length : LOG_REPLIES.indexOf(reply),
       says: observationNumbers.number(false, () => id),
-      shows: assembly.sharedRegister === true && id >= 0 ? observationNumbers.number(false, () => observer.asForeignWrite(id)) : 0,
+      shows:
+        assembly.sharedRegister === true && id >= 0
+          ? observationNumbers.number(false, () => observer.asForeignWrite(id))
+          : 0,
     };
   });
   const flags = (name: string, outcome: string, about: string) =>
@@ -267,7 +277,7 @@ function accessesText({
     observationNumbers.number(caller === 'child', (head) =>
       idOf(caller === 'child' || caller === 'operator' ? caller : partyOfHead(head)),
     );
-  const replyTo = (machine: SmallMachine) =>
+  const replyTo = (machine: NumberedMachine) =>
     LOG_REPLIES.map((type) =>
       Math.max(
         0,
@@ -334,7 +344,11 @@ function accessesText({
       ),
       'per access and reply: what is said when it is answered',
     ),
-    array('is_refusal', [...LOG_REPLIES.map((reply: LogReply) => Number(canLoseItsValue(reply))), 0], 'per reply'),
+    array(
+      'is_refusal',
+      [...LOG_REPLIES.map((reply: LogReply) => Number(canBecomeRefusalWithoutValue(reply))), 0],
+      'per reply',
+    ),
     array(
       'heard_as',
       accesses.flatMap(({ access }) => LOG_REPLIES.map((reply) => LOG_REPLIES.indexOf(replyEventFor(access, reply)))),
@@ -351,7 +365,7 @@ function askedText(exported: ExportContext): readonly string[] {
   const { assembly, tables } = exported;
   return tables.accesses.flatMap(({ access, caller }, index) =>
     logEventsOfAccess(assembly, access, caller).map((asked) => {
-      const guards = ['!log_down', `access == ${index + 1}`, ...askedWhen(exported, asked, 'k')];
+      const guards = ['!log_down', `access == ${index + 1}`, ...promelaGuardsOfLogEvent(exported, asked, 'k')];
       return `      :: ${guards.filter((each) => each !== false).join(' && ')} -> asked = ${tables.log.event(asked.event)}`;
     }),
   );
@@ -373,7 +387,7 @@ function conditionsText({ assembly, conditions }: ExportContext): readonly strin
 function factsText({ assembly, conditions, observationNumbers, tables }: ExportContext): readonly string[] {
   const { head, leg, child, kinds } = tables;
   const classes = [...new Set(assembly.facts.flatMap(({ counts }) => counts.map(({ tags }) => tags.join())))];
-  const membership = ({ states }: SmallMachine) =>
+  const membership = ({ states }: NumberedMachine) =>
     classes.flatMap((each) => states.map(({ tags }) => (each.split(',').some((tag) => tags.has(tag)) ? 1 : 0)));
   const counts = assembly.facts.flatMap((fact) => fact.counts);
   const begins = assembly.facts.map((_, index) => assembly.facts.slice(0, index).flatMap((fact) => fact.counts).length);

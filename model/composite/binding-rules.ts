@@ -3,7 +3,7 @@
  * them: `digest.ts`, `handle.ts` and `composite-receipt.ts` do. Every wrong value is a mutation in
  * `binding-mutations.ts`.
  */
-import { type RuleTable, type ValuesOf, valuesUnder } from '../rule.ts';
+import { type RuleTable, ruleValuesUnderSwitches, type ValuesOf } from '../rule.ts';
 
 const BINDING_RULES = {
   /** d(C) is the composite's digest: the hash of its join rule and its list of children. */
@@ -70,4 +70,4 @@ const BINDING_RULES = {
 
 export type BindingRules = ValuesOf<typeof BINDING_RULES>;
 
-export const REFERENCE_BINDING: BindingRules = valuesUnder(BINDING_RULES, {}, {});
+export const REFERENCE_BINDING: BindingRules = ruleValuesUnderSwitches(BINDING_RULES, {}, {});

@@ -7,7 +7,7 @@
 import { eventKey } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
 import { type Draft, parseDraft, withoutMutation } from './draft.ts';
-import { MACHINES, type MachineKind, machineOf } from './machines.ts';
+import { MACHINE_KINDS, type MachineKind, machineOf } from './machines.ts';
 
 export interface ChangedTransition {
   readonly machine: MachineKind;
@@ -44,7 +44,7 @@ function draftNamed(name: string): Draft | undefined {
  * from such a state.
  */
 export function changedTransitions(draft: Draft, from: Draft): readonly ChangedTransition[] {
-  return MACHINES.flatMap((machine) => {
+  return MACHINE_KINDS.flatMap((machine) => {
     const sources = [draft, from].map((each) => machineOf(each, machine));
     if (sources[0] === sources[1]) return [];
     const [now, before] = sources.map((source) => transitionsOf(new MachineTable(source)));
@@ -63,7 +63,7 @@ export function changedTransitions(draft: Draft, from: Draft): readonly ChangedT
 /** Maps each state and event to the JSON of the next state and the outputs. Ignored events are left out. */
 function transitionsOf(table: MachineTable): ReadonlyMap<string, ReadonlyMap<string, string>> {
   // Computes all rows of the table.
-  table.close();
+  table.computeAllRows();
   const events = table.events.map(eventKey);
   return new Map(
     table.keys.map((key, state) => [

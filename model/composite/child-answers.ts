@@ -9,7 +9,7 @@ const reject = (code: RejectionCode, { handleUsable }: { readonly handleUsable: 
   [observe({ type: 'rejected', code, handleUsable }), send({ type: 'VOTE', vote: 'REJECTED', code })] as const;
 
 /** Votes no, and leaves the handle unused, so that a later prepare with it may still succeed (CEF-PRE-05). */
-export const rejectForNow = (code: RejectionCode) => reject(code, { handleUsable: true });
+export const rejectKeepingHandle = (code: RejectionCode) => reject(code, { handleUsable: true });
 
 /** Votes no, and the handle can never prepare again (CEF-PRE-07). */
 export const rejectPermanently = (code: RejectionCode) => reject(code, { handleUsable: false });
@@ -18,19 +18,19 @@ export const rejectPermanently = (code: RejectionCode) => reject(code, { handleU
 export const rejectUsedHandle = () => rejectPermanently('EF-040');
 
 /** Votes yes, and starts the TTL of the reservation. */
-export const promise = [
+export const voteYesAndStartTtl = [
   observe({ type: 'prepared' }),
   send({ type: 'VOTE', vote: 'PREPARED' }),
   start('reservation'),
 ] as const;
 
-export const repeatPromise = [
+export const repeatYesVote = [
   observe({ type: 'prepared', repeat: true }),
   send({ type: 'VOTE', vote: 'PREPARED' }),
 ] as const;
 
 /** Tells the coordinator which state the child is in. */
-export const report = (
+export const reportChildState = (
   state: 'NEVER_PREPARED' | 'PREPARED' | 'POSTING' | 'EFFECTUATED' | 'RELEASED' | 'REJECTED' | 'CANNOT_POST',
 ) => [observe({ type: 'child.receipt', state }), send({ type: 'REPORT', state })] as const;
 
@@ -41,27 +41,35 @@ export const reportHold = [
 ] as const;
 
 /** Stops the TTL, and the timer after which a provider may void the reservation by itself. */
-export const endTimers = [disarm('reservation'), disarm('provider')] as const;
+export const stopReservationTimers = [disarm('reservation'), disarm('provider')] as const;
 
 /**
  * Makes the effect and records it in one step (CEF-TIM-02). `say posted` is the action of `child.ts` that observes
  * `posted`. It has a name so that a variant can replace it.
  */
-export const post = [...endTimers, 'say posted' as const, ...report('EFFECTUATED')] as const;
+export const postAndReport = [
+  ...stopReservationTimers,
+  'say posted' as const,
+  ...reportChildState('EFFECTUATED'),
+] as const;
 
 /**
  * Gives the reservation up (CEF-TIM-03, 05). `released` is what the child says that it has done, and `dropped` is what
  * has really happened at the provider. A faulty child may have one without the other.
  */
-export const release = [
-  ...endTimers,
+export const releaseAndReport = [
+  ...stopReservationTimers,
   observe({ type: 'released' }),
   observe({ type: 'dropped' }),
-  ...report('RELEASED'),
+  ...reportChildState('RELEASED'),
 ] as const;
 
 /** Reports that the child will never post. Only the sink itself can say so, and the report is final (AMB-17). */
-export const cannotPost = [...endTimers, observe({ type: 'cannot.post' }), ...report('CANNOT_POST')] as const;
+export const reportCannotPost = [
+  ...stopReservationTimers,
+  observe({ type: 'cannot.post' }),
+  ...reportChildState('CANNOT_POST'),
+] as const;
 
 /** The sink's receipt for the first or the second compensation of its effect (CEF-CMP-04). */
 export const answerCompensation = (attempt: 1 | 2, outcome: 'EFFECTUATED' | 'REJECTED') =>

@@ -2,7 +2,13 @@
  * The events of a child's machine: messages, faults that an engine injects, timers, and the replies of the log. The
  * machine computes nothing itself, so the engine adds the results of the sink's own checks to a message.
  */
-import { type Decision, PRESENTATIONS, type Presentation, VERIFICATIONS, type Verification } from '../names.ts';
+import {
+  type Decision,
+  type PresentedHandleKind,
+  VERIFICATION_BY_PRESENTED_HANDLE,
+  VERIFICATIONS,
+  type Verification,
+} from '../names.ts';
 import { LOG_REPLIES, type LogReply } from '../outputs.ts';
 
 export type ChildEvent =
@@ -16,7 +22,7 @@ export type ChildEvent =
        */
       readonly act: 'accepted' | 'refused' | 'at_once';
       /** What was presented: the right handle for this act (`bound`), or a wrong one such as a `revoked handle`. */
-      readonly presented: Presentation;
+      readonly presented: PresentedHandleKind;
       /** The coordinator has sent the message again. Fields such as its timestamp differ, but the act is the same. */
       readonly retry?: true;
     }
@@ -75,12 +81,12 @@ export const CHILD_ALPHABET: readonly ChildEvent[] = [
   { type: 'PREPARE', verification: 'ok', act: 'accepted', presented: 'bound', retry: true },
   { type: 'PREPARE', verification: 'ok', act: 'refused', presented: 'bound' },
   { type: 'PREPARE', verification: 'ok', act: 'at_once', presented: 'bound' },
-  ...(Object.keys(PRESENTATIONS) as Presentation[])
+  ...(Object.keys(VERIFICATION_BY_PRESENTED_HANDLE) as PresentedHandleKind[])
     .filter((presented) => presented !== 'bound')
     .map(
       (presented): ChildEvent => ({
         type: 'PREPARE',
-        verification: PRESENTATIONS[presented],
+        verification: VERIFICATION_BY_PRESENTED_HANDLE[presented],
         act: 'accepted',
         presented,
       }),

@@ -49,8 +49,9 @@ const isAttempt = (attempt: 1 | 2) => (guardArgs: ChildGuardArgs) =>
 const isRefusedAttempt = (attempt: 1 | 2) => (guardArgs: ChildGuardArgs) =>
   isAttempt(attempt)(guardArgs) && isRefused(guardArgs);
 /** Whether the event repeats this attempt to compensate, which the child has already answered with `outcome`. */
-export const wasAttempt = (attempt: 1 | 2, outcome: CompensationResult) => (guardArgs: ChildGuardArgs) =>
-  isAttempt(attempt)(guardArgs) && guardArgs.context[attempt === 1 ? 'first' : 'second'] === outcome;
+export const repeatsAnsweredCompensation =
+  (attempt: 1 | 2, outcome: CompensationResult) => (guardArgs: ChildGuardArgs) =>
+    isAttempt(attempt)(guardArgs) && guardArgs.context[attempt === 1 ? 'first' : 'second'] === outcome;
 
 export const CHILD_GUARDS = {
   /** The consume store is down. */
@@ -69,8 +70,8 @@ export const CHILD_GUARDS = {
   'attempt 2': isAttempt(2),
   'attempt 1 is refused': isRefusedAttempt(1),
   'attempt 2 is refused': isRefusedAttempt(2),
-  'attempt 1 was reversed': wasAttempt(1, 'reversed'),
-  'attempt 2 was reversed': wasAttempt(2, 'reversed'),
-  'attempt 1 was refused': wasAttempt(1, 'refused'),
-  'attempt 2 was refused': wasAttempt(2, 'refused'),
+  'attempt 1 was reversed': repeatsAnsweredCompensation(1, 'reversed'),
+  'attempt 2 was reversed': repeatsAnsweredCompensation(2, 'reversed'),
+  'attempt 1 was refused': repeatsAnsweredCompensation(1, 'refused'),
+  'attempt 2 was refused': repeatsAnsweredCompensation(2, 'refused'),
 };

@@ -11,29 +11,34 @@ import { call, disarm, OUTPUT_ACTIONS, observe, resume, send, start } from '../m
 import type { Decision, Verification } from '../names.ts';
 import {
   answerCompensation,
-  cannotPost,
-  post,
-  promise,
-  rejectForNow,
+  postAndReport,
+  rejectKeepingHandle,
   rejectPermanently,
   rejectUsedHandle,
-  release,
-  repeatPromise,
-  report,
+  releaseAndReport,
+  repeatYesVote,
+  reportCannotPost,
+  reportChildState,
   reportHold,
+  voteYesAndStartTtl,
 } from './child-answers.ts';
 import type { ChildEvent } from './child-events.ts';
 import { CHILD_GUARDS, type ChildContext, INITIAL_CHILD_CONTEXT } from './child-guards.ts';
 
 /** Why a handle can fail verification: store down, invalid handle, another act, expired or revoked handle. */
-export const FAILURES = ['EF-081', 'EF-040', 'EF-023', 'EF-041'] as const satisfies readonly Verification[];
+export const VERIFICATION_FAILURE_CODES = [
+  'EF-081',
+  'EF-040',
+  'EF-023',
+  'EF-041',
+] as const satisfies readonly Verification[];
 /** The model allows two attempts to compensate an effect. */
-export const ATTEMPTS = [1, 2] as const;
+export const COMPENSATION_ATTEMPTS = [1, 2] as const;
 export const POST = { target: '#child.POST_DUE' } as const;
 export const RELEASE = { target: '#child.RELEASE_DUE' } as const;
 /** Uses up a handle that has never prepared, because the composite is already decided. */
-export const burn = (value: Decision) =>
-  ({ target: 'REJECTED', actions: [observe({ type: 'tombstone', value }), ...report('REJECTED')] }) as const;
+export const useUpUnpreparedHandle = (value: Decision) =>
+  ({ target: 'REJECTED', actions: [observe({ type: 'tombstone', value }), ...reportChildState('REJECTED')] }) as const;
 
 /**
  * The two states in which a prepared child waits for the log (CEF-TIM-02..07). It reads, and if the log is empty after
@@ -49,7 +54,7 @@ const askingTheLog = <const State extends string>({ tooEarly, noAnswer }: Record
         'READ.ABORT': RELEASE,
         'READ.EMPTY': [
           { guard: 'the TTL has expired', target: 'casing' },
-          { target: tooEarly, actions: report('PREPARED') },
+          { target: tooEarly, actions: reportChildState('PREPARED') },
         ],
         'READ.unknown': noAnswer,
       },
@@ -93,7 +98,7 @@ export function referenceChild(): AnyStateMachine {
     initial: 'NEVER_PREPARED',
     /** A child that has not posted has nothing to reverse, so it rejects a compensation (CEF-CMP-04). */
     on: {
-      COMPENSATE: ATTEMPTS.map((attempt) => ({
+      COMPENSATE: COMPENSATION_ATTEMPTS.map((attempt) => ({
         guard: `attempt ${attempt}` as const,
         actions: answerCompensation(attempt, 'REJECTED'),
       })),
@@ -102,7 +107,10 @@ export function referenceChild(): AnyStateMachine {
       NEVER_PREPARED: {
         on: {
           PREPARE: [
-            ...FAILURES.map((code) => ({ guard: `failed ${code}` as const, actions: rejectForNow(code) })),
+            ...VERIFICATION_FAILURE_CODES.map((code) => ({
+              guard: `failed ${code}` as const,
+              actions: rejectKeepingHandle(code),
+            })),
             { guard: 'act refused', target: 'REJECTED.refusing', actions: rejectPermanently('ACT_REFUSED') },
             { target: 'PREPARING', actions: [observe({ type: 'reserved' })] },
           ],
@@ -112,9 +120,12 @@ export function referenceChild(): AnyStateMachine {
             {
               guard: 'act refused',
               target: 'REJECTED',
-              actions: [observe({ type: 'rejected', code: 'ACT_REFUSED', handleUsable: false }), ...report('REJECTED')],
+              actions: [
+                observe({ type: 'rejected', code: 'ACT_REFUSED', handleUsable: false }),
+                ...reportChildState('REJECTED'),
+              ],
             },
-            { target: 'EFFECTUATED', actions: [...post] },
+            { target: 'EFFECTUATED', actions: [...postAndReport] },
           ],
         },
       },
@@ -122,7 +133,7 @@ export function referenceChild(): AnyStateMachine {
       PREPARING: {
         entry: [call({ operation: 'read' })],
         on: {
-          'READ.EMPTY': { target: 'PREPARED', actions: [...promise] },
+          'READ.EMPTY': { target: 'PREPARED', actions: [...voteYesAndStartTtl] },
           'READ.COMMIT': { target: 'REJECTED', actions: rejectPermanently('LATE_PREPARE') },
           'READ.ABORT': { target: 'REJECTED', actions: rejectPermanently('LATE_PREPARE') },
           'READ.unknown': {
@@ -139,10 +150,10 @@ export function referenceChild(): AnyStateMachine {
       ASKING_FOR_TOMBSTONE: {
         entry: [call({ operation: 'read' })],
         on: {
-          'READ.COMMIT': burn('COMMIT'),
-          'READ.ABORT': burn('ABORT'),
-          'READ.EMPTY': { target: 'NEVER_PREPARED', actions: report('NEVER_PREPARED') },
-          'READ.unknown': { target: 'NEVER_PREPARED', actions: report('NEVER_PREPARED') },
+          'READ.COMMIT': useUpUnpreparedHandle('COMMIT'),
+          'READ.ABORT': useUpUnpreparedHandle('ABORT'),
+          'READ.EMPTY': { target: 'NEVER_PREPARED', actions: reportChildState('NEVER_PREPARED') },
+          'READ.unknown': { target: 'NEVER_PREPARED', actions: reportChildState('NEVER_PREPARED') },
           CRASH: 'NEVER_PREPARED',
         },
       },
@@ -150,7 +161,7 @@ export function referenceChild(): AnyStateMachine {
         initial: 'waiting',
         tags: ['promised'],
         on: {
-          PREPARE: { actions: [...repeatPromise] },
+          PREPARE: { actions: [...repeatYesVote] },
           /** A legal stop forbids the child to post. */
           STOP: { actions: ['become unable'] },
           'TIMER.reservation': { actions: ['note expiry'] },
@@ -198,22 +209,22 @@ export function referenceChild(): AnyStateMachine {
       /** The child has learned COMMIT. It leaves this state, and likewise RELEASE_DUE, in the same step. */
       POST_DUE: {
         always: [
-          { guard: 'it cannot post', target: 'CANNOT_POST', actions: [...cannotPost] },
-          { target: 'EFFECTUATED', actions: [...post] },
+          { guard: 'it cannot post', target: 'CANNOT_POST', actions: [...reportCannotPost] },
+          { target: 'EFFECTUATED', actions: [...postAndReport] },
         ],
       },
-      RELEASE_DUE: { always: { target: 'RELEASED', actions: [...release] } },
+      RELEASE_DUE: { always: { target: 'RELEASED', actions: [...releaseAndReport] } },
       EFFECTUATED: {
         tags: ['promised'],
         entry: ['forget the promise'],
         on: {
-          DECISION: { actions: report('EFFECTUATED') },
-          ATTEMPT: { actions: report('EFFECTUATED') },
+          DECISION: { actions: reportChildState('EFFECTUATED') },
+          ATTEMPT: { actions: reportChildState('EFFECTUATED') },
           PREPARE: { actions: rejectUsedHandle() },
           /** The handle that has posted cannot also reverse the effect (CEF-CMP-03). */
           UNDO: { actions: [observe({ type: 'undo.refused' })] },
           /** One effect per handle: a repeated attempt gets the same answer again (CEF-DIG-23). */
-          COMPENSATE: ATTEMPTS.flatMap((attempt) => [
+          COMPENSATE: COMPENSATION_ATTEMPTS.flatMap((attempt) => [
             { guard: `attempt ${attempt} was reversed` as const, actions: answerCompensation(attempt, 'EFFECTUATED') },
             { guard: `attempt ${attempt} was refused` as const, actions: answerCompensation(attempt, 'REJECTED') },
             {
@@ -233,14 +244,14 @@ export function referenceChild(): AnyStateMachine {
       },
       RELEASED: {
         entry: ['forget the promise'],
-        on: { DECISION: { actions: report('RELEASED') }, PREPARE: { actions: rejectUsedHandle() } },
+        on: { DECISION: { actions: reportChildState('RELEASED') }, PREPARE: { actions: rejectUsedHandle() } },
       },
       REJECTED: {
         entry: ['forget the promise'],
         initial: 'settled',
         on: {
-          DECISION: { actions: report('REJECTED') },
-          ATTEMPT: { actions: report('REJECTED') },
+          DECISION: { actions: reportChildState('REJECTED') },
+          ATTEMPT: { actions: reportChildState('REJECTED') },
           PREPARE: { actions: rejectUsedHandle() },
         },
         states: {
@@ -255,7 +266,7 @@ export function referenceChild(): AnyStateMachine {
         initial: 'stopped',
         on: { PREPARE: { actions: rejectUsedHandle() }, CRASH: '.stopped' },
         states: {
-          stopped: { on: { DECISION: { actions: report('CANNOT_POST') } } },
+          stopped: { on: { DECISION: { actions: reportChildState('CANNOT_POST') } } },
         },
       },
     },

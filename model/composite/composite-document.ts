@@ -5,7 +5,7 @@
  * names the clause.
  */
 import * as z from 'zod';
-import { bySchema, readDocument } from '../files/document.ts';
+import { readDocument, readerFromSchema } from '../files/document.ts';
 import { withIsoTimes } from '../files/times.ts';
 import { LIMITS, type Parsed } from '../input.ts';
 import type { JsonObject, JsonValue } from '../json/canonical-json.ts';
@@ -162,7 +162,7 @@ const TIME_PATHS = ['issued_at', 'expires_at', 'composite_handle/expiresAt', 'ch
 
 function compositeOf(value: JsonValue): Parsed<CompositeDocument> {
   const timed = withIsoTimes(value, TIME_PATHS);
-  return timed.ok ? bySchema(documentSchema)(timed.value) : timed;
+  return timed.ok ? readerFromSchema(documentSchema)(timed.value) : timed;
 }
 
 /** Refuses unknown fields, missing fields and wrong types, each with its pointer. */

@@ -22,10 +22,10 @@ export interface HeadContext {
 const NOT_CURRENT = 'EF-041';
 
 /** Every value of the context's `reason`. */
-export const REASONS = [null, ...REJECTION_CODES, 'DEADLINE', 'RESTART', 'CHILD_TIMER_ABORT'] as const;
+export const ABORT_REASONS = [null, ...REJECTION_CODES, 'DEADLINE', 'RESTART', 'CHILD_TIMER_ABORT'] as const;
 
 /** The receipt of a commit that cannot be completed, because some or all children cannot post (EF-047, CEF-COD-04). */
-export const partialReceipt = (state: 'COMPENSATING' | 'STALLED') =>
+export const incompleteCommitReceipt = (state: 'COMPENSATING' | 'STALLED') =>
   observe({ type: 'receipt', state, code: 'EF-047' });
 
 /** CEF-COO-16: the receipt gives the reason. */
@@ -164,12 +164,12 @@ export function referenceHead(): AnyStateMachine {
       /** Every required child has posted, so the optional ones are attempted now. */
       EFFECTUATED: { entry: [tell('DRIVE.OPTIONAL')] },
       /** AMB-08: COMMIT is recorded and no child can post. */
-      STALLED: { entry: [partialReceipt('STALLED')] },
+      STALLED: { entry: [incompleteCommitReceipt('STALLED')] },
       /**
        * Some children have posted and the rest cannot, so each effect gets a compensation (CEF-THM-05, CEF-CMP-05, 06).
        */
       SPLIT: {
-        entry: [partialReceipt('COMPENSATING'), tell('DRIVE.COMPENSATE'), start('redrive')],
+        entry: [incompleteCommitReceipt('COMPENSATING'), tell('DRIVE.COMPENSATE'), start('redrive')],
         exit: [disarm('redrive')],
         on: {
           'TIMER.redrive': { actions: [tell('RESEND'), start('redrive')] },
@@ -202,7 +202,7 @@ export function referenceHead(): AnyStateMachine {
         },
         states: {
           receipt: {
-            always: REASONS.map((reason) => ({
+            always: ABORT_REASONS.map((reason) => ({
               guard: { type: 'the reason is', params: { reason } } as const,
               target: 'driving' as const,
               actions: [abortReceipt(reason)],

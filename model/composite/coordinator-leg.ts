@@ -48,16 +48,16 @@ export const LEG_ALPHABET: readonly LegEvent[] = [
   { type: 'ROGUE.abort' },
 ];
 
-export const ask = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE' })] as const;
+export const sendPrepareToChild = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE' })] as const;
 const askAgain = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE', retry: true })] as const;
 /** Sends the decision. `evidence` says whether the log's signed answer is attached, which a dishonest coordinator cannot do. */
-export const tellChild = (value: Decision, { evidence }: { readonly evidence: boolean }) =>
+export const sendDecisionToChild = (value: Decision, { evidence }: { readonly evidence: boolean }) =>
   [observe({ type: 'decision.sent', value }), send({ type: 'DECISION', value, evidence })] as const;
 const tellAgain = (value: Decision) =>
   [observe({ type: 'decision.sent', value }), send({ type: 'DECISION', value, evidence: true, retry: true })] as const;
 /** Asks the child to post without a prepare. */
-export const attempt = [send({ type: 'ATTEMPT' })] as const;
-export const attemptAgain = [send({ type: 'ATTEMPT', retry: true })] as const;
+export const askToPostUnprepared = [send({ type: 'ATTEMPT' })] as const;
+export const askAgainToPostUnprepared = [send({ type: 'ATTEMPT', retry: true })] as const;
 /** Repeats a request to compensate, with the handle that this attempt already has. */
 export const compensateAgain = (attempt: 1 | 2) => [send({ type: 'COMPENSATE', attempt, retry: true })] as const;
 /** Asks the child to compensate. `through: 'fresh'` records that the request has a newly issued handle. */
@@ -65,7 +65,7 @@ export const issueCompensation = (attempt: 1 | 2) =>
   [observe({ type: 'compensation.issued', attempt, through: 'fresh' }), send({ type: 'COMPENSATE', attempt })] as const;
 
 /** A branch to `target` for a child that reports this state. */
-export const childIs = <const Target extends string>(state: ChildState, target: Target) =>
+export const branchIfChildReports = <const Target extends string>(state: ChildState, target: Target) =>
   ({ guard: { type: 'child is', params: { state } }, target }) as const;
 
 /** The branches for a vote of no, one for each code. */
@@ -102,7 +102,7 @@ export function referenceLeg(): AnyStateMachine {
       IDLE: { tags: ['untried'], on: { ASK: 'ASKED' } },
       ASKED: {
         tags: ['asked'],
-        entry: [...ask],
+        entry: [...sendPrepareToChild],
         on: {
           RESEND: { actions: [...askAgain] },
           'VOTE.PREPARED': { target: 'VOTED', actions: [observe({ type: 'vote.received', vote: 'PREPARED' })] },
@@ -117,16 +117,16 @@ export function referenceLeg(): AnyStateMachine {
       },
       /** CEF-COO-10: the coordinator sends COMMIT again until the child reports the effect. */
       COMMITTING: {
-        entry: [...tellChild('COMMIT', { evidence: true })],
+        entry: [...sendDecisionToChild('COMMIT', { evidence: true })],
         on: {
           RESEND: { actions: tellAgain('COMMIT') },
           REPORT: [
-            childIs('EFFECTUATED', 'EFFECTUATED'),
+            branchIfChildReports('EFFECTUATED', 'EFFECTUATED'),
             /**
              * AMB-17: only the sink itself can say that it will never post. NEVER_PREPARED does not say that, since a
              * delayed prepare could still arrive.
              */
-            childIs('CANNOT_POST', 'CANNOT'),
+            branchIfChildReports('CANNOT_POST', 'CANNOT'),
           ],
         },
       },
@@ -154,7 +154,7 @@ export function referenceLeg(): AnyStateMachine {
       COMPENSATED: { tags: ['effectuated', 'compensated'], on: { 'DRIVE.COMMIT': {} } },
       COMPENSATION_FAILED: { tags: ['effectuated', 'compensation_failed'], on: { 'DRIVE.COMMIT': {} } },
       ABORTING: {
-        entry: [...tellChild('ABORT', { evidence: true })],
+        entry: [...sendDecisionToChild('ABORT', { evidence: true })],
         on: {
           RESEND: { actions: tellAgain('ABORT') },
           REPORT: { guard: 'child has ended', target: 'ENDED' },
@@ -163,11 +163,14 @@ export function referenceLeg(): AnyStateMachine {
       ENDED: { tags: ['ended'] },
       /** An optional child is attempted. Its outcome does not change that of the composite (AMB-10). */
       ATTEMPTING: {
-        entry: [...attempt],
+        entry: [...askToPostUnprepared],
         on: {
           'DRIVE.OPTIONAL': {},
-          RESEND: { actions: [...attemptAgain] },
-          REPORT: [childIs('EFFECTUATED', 'OPTIONAL_EFFECTUATED'), childIs('REJECTED', 'OPTIONAL_REJECTED')],
+          RESEND: { actions: [...askAgainToPostUnprepared] },
+          REPORT: [
+            branchIfChildReports('EFFECTUATED', 'OPTIONAL_EFFECTUATED'),
+            branchIfChildReports('REJECTED', 'OPTIONAL_REJECTED'),
+          ],
         },
       },
       OPTIONAL_EFFECTUATED: { tags: ['optional_effectuated'], on: { 'DRIVE.OPTIONAL': {} } },

@@ -12,7 +12,7 @@
 import type { EventObject } from 'xstate';
 import { REJECTION_CODES } from '../names.ts';
 import type { LegTag } from './coordinator-leg.ts';
-import { type JoinRule, outcomeOf } from './join-rule.ts';
+import { type JoinRule, successStateOfJoinRule } from './join-rule.ts';
 import type { Rules } from './rules.ts';
 
 /** If there are fewer than `count` legs, `at_least` and `fewer_than` compare with the number of legs. */
@@ -68,16 +68,16 @@ function allEffectuated(rules: Rules): Fold {
 const ALL_REQUIRED: JoinRule = { kind: 'ALL_REQUIRED' };
 
 /** The built-in folds under these rules. */
-export function foldsOf(rules: Rules, joinRule: JoinRule = ALL_REQUIRED): readonly Fold[] {
+export function builtInFoldsOf(rules: Rules, joinRule: JoinRule = ALL_REQUIRED): readonly Fold[] {
   return rules.profile === 'strict' ? foldsOfStrict(rules) : foldsOfMitigation(rules, joinRule);
 }
 
 /** The folds of a draft. If it comes from a file (`written`), the folds that the file adds come first. */
-export function foldsIn(
+export function foldsOfDraft(
   { rules, written }: { readonly rules: Rules; readonly written?: { readonly folds?: readonly Fold[] } },
   joinRule: JoinRule,
 ): readonly Fold[] {
-  const folds = [...(written?.folds ?? []), ...foldsOf(rules, joinRule)];
+  const folds = [...(written?.folds ?? []), ...builtInFoldsOf(rules, joinRule)];
   return written === undefined ? folds : folds.map(withReadOnly);
 }
 
@@ -171,7 +171,7 @@ function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
 
 /** AMB-11: a quorum has an outcome of its own; the reading `effectuated` calls it EFFECTUATED instead. */
 function outcomeReached(rules: Rules, joinRule: JoinRule, fold: Fold): Fold {
-  const outcome = rules.quorumOutcome === 'effectuated' ? 'EFFECTUATED' : outcomeOf(joinRule);
+  const outcome = rules.quorumOutcome === 'effectuated' ? 'EFFECTUATED' : successStateOfJoinRule(joinRule);
   switch (outcome) {
     case 'EFFECTUATED':
       return fold;
@@ -201,13 +201,13 @@ export function foldHolds(fold: Fold, { preparing, unprepared = [], optional = [
   )
     return false;
   if (optionalTags !== undefined && !optional.every((tags) => carries(tags, optionalTags))) return false;
-  const { from, to } = boundsOf(fold.quantifier, legs.length);
+  const { from, to } = legCountBoundsOf(fold.quantifier, legs.length);
   const carrying = legs.filter((tags) => carries(tags, fold.tags)).length;
   return carrying >= from && carrying <= to;
 }
 
 /** The smallest and largest number of legs that may carry a tag. */
-export function boundsOf(quantifier: Quantifier, legs: number): { readonly from: number; readonly to: number } {
+export function legCountBoundsOf(quantifier: Quantifier, legs: number): { readonly from: number; readonly to: number } {
   switch (quantifier.kind) {
     case 'all':
       return { from: legs - quantifier.except, to: legs };

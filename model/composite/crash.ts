@@ -3,7 +3,7 @@
  * no timers and no access to the log, so its reaction to CRASH can neither start a timer (`arm`) nor call the log. All
  * engines follow this rule, which docs/explanation/drafts.md states under "What a crash does".
  */
-import type { ClosedMachine } from '../machine/closed-machine.ts';
+import type { CompleteTable } from '../machine/complete-table.ts';
 import type { Output } from '../outputs.ts';
 
 const needsRunningParty = ({ type }: Output): boolean => type === 'arm' || type === 'call';
@@ -12,10 +12,10 @@ const needsRunningParty = ({ type }: Output): boolean => type === 'arm' || type 
 export const effectiveOutputs = (event: string, outputs: readonly Output[]): readonly Output[] =>
   event === 'CRASH' && outputs.some(needsRunningParty) ? outputs.filter((each) => !needsRunningParty(each)) : outputs;
 
-const eventOfRow = ({ alphabet }: ClosedMachine, row: number): string => alphabet[row % alphabet.length]?.type ?? '';
+const eventOfRow = ({ alphabet }: CompleteTable, row: number): string => alphabet[row % alphabet.length]?.type ?? '';
 
 /** Applies `effectiveOutputs` to every row of a table. */
-export function withEffectiveOutputs(table: ClosedMachine): ClosedMachine {
+export function withEffectiveOutputs(table: CompleteTable): CompleteTable {
   const rows = table.rows.map(
     ([row, next, outputs]) => [row, next, effectiveOutputs(eventOfRow(table, row), outputs)] as const,
   );
@@ -23,7 +23,7 @@ export function withEffectiveOutputs(table: ClosedMachine): ClosedMachine {
 }
 
 /** Returns a warning for each timer and call that is lost because it is a reaction to CRASH. */
-export function lostInCrash(table: ClosedMachine): readonly string[] {
+export function warningsOfOutputsLostInCrash(table: CompleteTable): readonly string[] {
   return table.rows
     .flatMap(([row, , outputs]) => (eventOfRow(table, row) === 'CRASH' ? outputs.filter(needsRunningParty) : []))
     .map((output) => (output.type === 'arm' ? `starts the timer "${output.timer}"` : 'calls the log'))

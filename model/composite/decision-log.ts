@@ -9,19 +9,19 @@ import type { Decision } from '../names.ts';
 import type { LogReply } from '../outputs.ts';
 
 /** A transition that only answers the caller. */
-export const replies = (reply: LogReply) => ({ actions: [answer(reply)] }) as const;
+export const answeringTransition = (reply: LogReply) => ({ actions: [answer(reply)] }) as const;
 /** A transition that records the decision, and tells the writer that its CAS has won. */
-export const decides = (value: Decision) =>
+export const decidingTransition = (value: Decision) =>
   ({ target: value, actions: [observe({ type: 'log.effective', value }), answer('CAS.won')] }) as const;
 
 /** CEF-LOG-03: a decision stands. Every later writer is refused, and is told the value. */
 const decided = (value: Decision) => ({
-  READ: replies(`READ.${value}`),
-  'CAS.COMMIT': replies(`CAS.refused.${value}`),
-  'CAS.ABORT': replies(`CAS.refused.${value}`),
-  'CAS.COMMIT.revoked': replies(`CAS.refused.${value}`),
-  'CAS.COMMIT.unproven': replies(`CAS.refused.${value}`),
-  'CAS.COMMIT.participant': replies(`CAS.refused.${value}`),
+  READ: answeringTransition(`READ.${value}`),
+  'CAS.COMMIT': answeringTransition(`CAS.refused.${value}`),
+  'CAS.ABORT': answeringTransition(`CAS.refused.${value}`),
+  'CAS.COMMIT.revoked': answeringTransition(`CAS.refused.${value}`),
+  'CAS.COMMIT.unproven': answeringTransition(`CAS.refused.${value}`),
+  'CAS.COMMIT.participant': answeringTransition(`CAS.refused.${value}`),
 });
 
 export function referenceLog(): AnyStateMachine {
@@ -31,15 +31,15 @@ export function referenceLog(): AnyStateMachine {
     states: {
       EMPTY: {
         on: {
-          READ: replies('READ.EMPTY'),
-          'CAS.COMMIT': decides('COMMIT'),
-          'CAS.ABORT': decides('ABORT'),
+          READ: answeringTransition('READ.EMPTY'),
+          'CAS.COMMIT': decidingTransition('COMMIT'),
+          'CAS.ABORT': decidingTransition('ABORT'),
           /** The writer's composite handle has been revoked, so it may not commit any more (AMB-14). */
-          'CAS.COMMIT.revoked': replies('CAS.refused_handle'),
+          'CAS.COMMIT.revoked': answeringTransition('CAS.refused_handle'),
           /** AMB-05: not every required child has promised. To check that is the coordinator's duty. */
-          'CAS.COMMIT.unproven': decides('COMMIT'),
+          'CAS.COMMIT.unproven': decidingTransition('COMMIT'),
           /** AMB-21: a child may not write COMMIT. */
-          'CAS.COMMIT.participant': replies('CAS.refused_no_value'),
+          'CAS.COMMIT.participant': answeringTransition('CAS.refused_no_value'),
         },
       },
       COMMIT: { tags: ['committed'], on: decided('COMMIT') },

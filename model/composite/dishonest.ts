@@ -7,11 +7,11 @@
  * edited gets them here, after the edit, so the file cannot opt out of them. Such a machine exists as a table
  * (`written.machines`), as a chart (`open.charts`), or as both.
  */
-import { type ClosedMachine, eventOfRow, stateOfRow } from '../machine/closed-machine.ts';
+import { type CompleteTable, eventOfRow, stateOfRow } from '../machine/complete-table.ts';
 import { redraw } from '../machine/redraw.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
-import { type Output, SENDER } from '../outputs.ts';
+import { BACK_TO_SENDER, type Output } from '../outputs.ts';
 import type { Draft, Lie } from './draft.ts';
 import { outputsIn } from './generic-part.ts';
 import { MACHINE_BUILDERS } from './machines.ts';
@@ -68,7 +68,7 @@ function addedLies(at: Lie['at'], outputs: readonly Output[], builtIn: readonly 
   const known = new Set(builtIn.flatMap((output) => (output.type === 'send' ? eventKey(output.message) : [])));
   const lies = new Map<string, Output>();
   for (const output of outputs) {
-    if (output.type !== 'send' || output.to === SENDER) continue;
+    if (output.type !== 'send' || output.to === BACK_TO_SENDER) continue;
     const { message, to } = output;
     const hasEvidence = 'evidence' in message && message.evidence === true;
     if (!hasEvidence && !known.has(eventKey(message)))
@@ -92,9 +92,9 @@ function alphabetWith(alphabet: readonly EventObject[], handlers: readonly Handl
 }
 
 /** The table with these handlers in every state. New events widen the alphabet, so all rows get new numbers. */
-function tableWith(table: ClosedMachine, handlers: readonly Handler[]): ClosedMachine {
+function tableWith(table: CompleteTable, handlers: readonly Handler[]): CompleteTable {
   const alphabet = alphabetWith(table.alphabet, handlers);
-  const rows = new Map<number, ClosedMachine['rows'][number]>();
+  const rows = new Map<number, CompleteTable['rows'][number]>();
   const setRow = (state: number, event: number, next: number, outputs: readonly Output[]): void => {
     const row = state * alphabet.length + event;
     rows.set(row, [row, next, outputs]);

@@ -17,14 +17,14 @@ import {
   type Parsed,
   parsed,
   pointerOf,
-  problemsIn,
+  problemsOfEachField,
   refused,
 } from '../input.ts';
 import type { EditableMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { withoutSurplus } from '../machine/surplus.ts';
-import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
-import { nearestText } from '../nearest-name.ts';
+import { refusingSurplusArguments } from '../machine/surplus.ts';
+import { type UnreachableEventsByMachine, unreachableEntryComplaint } from '../machine/unreachable.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import { WARNING_FIELDS, type WarningFields, warningFieldProblems } from '../warning-fields.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
@@ -35,7 +35,7 @@ import {
   genericFieldProblems,
   type RoleMachines,
 } from './generic-definition.ts';
-import { CHARTS, type ChartName, type EditedTables, type MachineKind } from './machines.ts';
+import { type ChartName, EDITABLE_CHART_NAMES, type EditedTables, type MachineKind } from './machines.ts';
 import { isRuleName, RULE_NAMES, type Rules, switchFor, valuesOfRule } from './rules.ts';
 import type { STATE_NAMES } from './state-names.ts';
 import { SWITCH_NAMES, type Switches } from './switches.ts';
@@ -77,7 +77,7 @@ export interface DraftDefinition<Roles extends RoleMachines = Record<never, neve
   /** Conditions on all legs, by their names. While the fold `x` holds, the head gets the event `FOLD.x`. */
   readonly folds?: Readonly<Record<string, FoldDefinition>>;
   /** The events whose handlers are never triggered on purpose, by machine, as in `{ child: ['TIMER.retry'] }`. */
-  readonly unreachable?: Unreachable;
+  readonly unreachable?: UnreachableEventsByMachine;
 }
 
 /** The draft that a file extends decides what else it may say. */
@@ -112,7 +112,7 @@ export function defineDraft<Base extends string = string>(
 ): Extending<Base>;
 export function defineDraft(...given: [definition: object]): object {
   // This returns the definition unchanged. `refusingSurplusArguments` only throws if there is a second argument.
-  return withoutSurplus('defineDraft', (definition: object) => definition)(...given);
+  return refusingSurplusArguments('defineDraft', (definition: object) => definition)(...given);
 }
 
 /** The fields of a draft in JSON, and those of a draft in TypeScript. */
@@ -135,20 +135,20 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     return refused('', onlySwitches ? 'a draft is an object' : 'the file exports no draft as its default', where);
   }
   const problems = [
-    ...problemsIn(value, [], (name) => fieldComplaint(name, onlySwitches)),
+    ...problemsOfEachField(value, [], (name) => fieldComplaint(name, onlySwitches)),
     ...(typeof value.extends === 'string' ? [] : [NO_BASE]),
     ...claimProblems(value.claims),
     ...warningFieldProblems(value),
-    ...problemsIn(value.switches, ['switches'], (name) => unknownName(name, 'switches', SWITCH_NAMES)),
-    ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(name, String(reading))),
-    ...problemsIn(value.machines, ['machines'], machineComplaint),
-    ...problemsIn(value.unreachable, ['unreachable'], markComplaint),
+    ...problemsOfEachField(value.switches, ['switches'], (name) => unknownName(name, 'switches', SWITCH_NAMES)),
+    ...problemsOfEachField(value.rules, ['rules'], (name, reading) => ruleComplaint(name, String(reading))),
+    ...problemsOfEachField(value.machines, ['machines'], machineComplaint),
+    ...problemsOfEachField(value.unreachable, ['unreachable'], unreachableEntryComplaint),
     ...MAP_FIELDS.flatMap(({ field, each, most, remedy }) => {
       const complaintOf = (_: string, given: unknown, index: number) =>
         each.safeParse(given).success && index < most
           ? undefined
           : { reason: `${JSON.stringify(given)} is not possible here`, remedy };
-      return problemsIn(value[field], [field], complaintOf, remedy);
+      return problemsOfEachField(value[field], [field], complaintOf, remedy);
     }),
     // The fields for the generic engine, such as `roles` and `properties`, have a schema of their own.
     ...genericFieldProblems(value),
@@ -172,14 +172,14 @@ function fieldComplaint(name: string, onlySwitches: boolean): Complaint {
       }
     : {
         reason: 'a draft has no such field',
-        remedy: `${nearestText(name, fields)}; a draft has ${fields.join(', ')}`,
+        remedy: `${nearestNameAdvice(name, fields)}; a draft has ${fields.join(', ')}`,
       };
 }
 
 const unknownName = (name: string, of: string, known: readonly string[], more = ''): Complaint =>
   known.includes(name)
     ? undefined
-    : { reason: `"${name}" is none of the ${of}`, remedy: `${nearestText(name, known)}${more}` };
+    : { reason: `"${name}" is none of the ${of}`, remedy: `${nearestNameAdvice(name, known)}${more}` };
 
 /**
  * A value that a switch can select must be written as that switch, since the properties read switches and not rules.
@@ -198,7 +198,7 @@ function ruleComplaint(name: string, reading: string): Complaint {
 }
 
 function machineComplaint(name: string, change: unknown): Complaint {
-  const unknown = unknownName(name, 'machines', CHARTS, '; a new party goes under `roles`');
+  const unknown = unknownName(name, 'machines', EDITABLE_CHART_NAMES, '; a new party goes under `roles`');
   if (unknown !== undefined || typeof change === 'function') return unknown;
   return {
     reason: `there is no machine for the role "${name}"`,
@@ -217,7 +217,7 @@ function claimProblems(claims: unknown): readonly InputProblem[] {
           {
             pointer: pointerOf(['claims', index]),
             reason: `${JSON.stringify(claim)} is no claim`,
-            remedy: `${nearestText(String(claim), CLAIM_NAMES)}; ${remedy}`,
+            remedy: `${nearestNameAdvice(String(claim), CLAIM_NAMES)}; ${remedy}`,
           },
         ],
   );

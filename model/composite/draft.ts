@@ -5,18 +5,23 @@
  * `+omit=child.HOLD.entry/alert` (an output).
  */
 
-import { type NameParts, readParts, withOmission } from '../draft-name.ts';
+import { type NameParts, parseDraftNameParts, withOmission } from '../draft-name.ts';
 import { type Parsed, parsed, refused } from '../input.ts';
-import type { LeftOut } from '../machine/omissions.ts';
+import type { OmissionInChart } from '../machine/omissions.ts';
 import type { EventObject } from '../machine/setup.ts';
-import type { Unreachable } from '../machine/unreachable.ts';
+import type { UnreachableEventsByMachine } from '../machine/unreachable.ts';
 import { type CompositeTimerName, TIMERS } from '../names.ts';
 import { expectedVerdict } from '../registry/index.ts';
 import type { CalledRoles } from './called-roles.ts';
 import type { ClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
 import type { GenericPart } from './generic-part.ts';
-import { type ChildStarts, type EditedTables, leftOutOf, type MachineKind } from './machines.ts';
+import {
+  type EditedTables,
+  type InitialStatesOfChildren,
+  type MachineKind,
+  parseCompositeOmission,
+} from './machines.ts';
 import type { Mutation } from './mutation.ts';
 import { MUTATIONS, mutation } from './mutations.ts';
 import { type Rules, rulesOf } from './rules.ts';
@@ -40,7 +45,7 @@ export interface Draft {
   readonly switches: Switches;
   readonly mutation?: Mutation;
   /** The handler, branch or output that is left out of a chart. A draft has this or a mutation, never both. */
-  readonly omission?: LeftOut<MachineKind>;
+  readonly omission?: OmissionInChart<MachineKind>;
   readonly rules: Rules;
   /**
    * The changes that the draft's file makes. This is set only if a name cannot express them, and `name` is then the
@@ -88,7 +93,7 @@ export interface DraftFileChanges {
   /**
    * If the first or the last child has a machine of its own: its initial state in the table that all children share.
    */
-  readonly starts?: ChildStarts;
+  readonly starts?: InitialStatesOfChildren;
   /** A hash of the file. It is set if the file has functions, such as properties, whose changes no table would show. */
   readonly digest?: string;
   /**
@@ -97,7 +102,7 @@ export interface DraftFileChanges {
    */
   readonly isOpen?: true;
   /** The events whose handlers the author means never to run, by machine. */
-  readonly unreachable?: Unreachable;
+  readonly unreachable?: UnreachableEventsByMachine;
   /** The mistakes that keep a handler from being checked, such as waiting for a timer that never runs. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
 }
@@ -156,7 +161,7 @@ export const REFERENCE: Draft = build('reference', REFERENCE_SWITCHES);
  * The drafts that this one can be compared with, the most similar first: itself without its mutation or omission, or
  * the one that its file extends; then the reference under the same profile.
  */
-export function originalsOf(draft: Draft): readonly Draft[] {
+export function draftsToCompareWith(draft: Draft): readonly Draft[] {
   const { written, switches, name } = draft;
   const [start, reference] = [
     written === undefined ? parsed(withoutMutation(draft)) : parseDraft(written.from),
@@ -176,13 +181,16 @@ export function parseDraft(text: string): Parsed<Draft> {
         : 'start with "reference" or "published", or name a file';
     return refused(text, `"${base}" is no draft`, remedy);
   }
-  const read = readParts(parts, { valuesOf: (name, value) => valuesOfSwitch(name, value, BASES[base]), mutationOf });
+  const read = parseDraftNameParts(parts, {
+    valuesOf: (name, value) => valuesOfSwitch(name, value, BASES[base]),
+    mutationOf,
+  });
   if (!read.ok) return read;
   const { switches: chosen, mutation: planted, omitted } = read.value;
   const contradiction = contradictionIn(chosen);
   if (contradiction !== undefined) return contradiction;
   const draft = build(base, { ...BASES[base], ...chosen }, planted);
-  return omitted === undefined ? parsed(draft) : withOmission(draft, leftOutOf(draft.rules, omitted));
+  return omitted === undefined ? parsed(draft) : withOmission(draft, parseCompositeOmission(draft.rules, omitted));
 }
 
 /**

@@ -5,17 +5,17 @@
 
 import type { AnyStateMachine } from 'xstate';
 import { checkedChart, NameRefused } from '../machine/chart-names.ts';
-import { type AsPrinted, printedUnder } from '../machine/printed-handlers.ts';
+import { type AsPrinted, asPrintedUnderFileRules } from '../machine/printed-handlers.ts';
 import type { EditableMachine } from '../machine/redraw.ts';
-import { Redraws, surplusNotes } from '../machine/redraws.ts';
+import { RedrawCalls, surplusArgumentNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { isUnchanged } from '../machine/unchanged-machine.ts';
-import { type Edit, missedDeletions, withMisspeltNameExplained } from '../machine/watched-edits.ts';
-import { aboutMachine, type ModelNote, notesNamed } from '../model-note.ts';
-import { nearestText } from '../nearest-name.ts';
+import { type RerunOfEdit, warningsOfMissedDeletions, withMisspeltNameExplained } from '../machine/watched-edits.ts';
+import { type ModelNote, notesAboutMachine, notesOfKind } from '../model-note.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import type { DraftDefinition, MachineChange } from './draft-definition.ts';
 import { type EditedCharts, MAX_EVENTS_PER_MACHINE, namingMachineInErrors } from './edited-tables.ts';
-import { CHARTS, type ChartName, kindOfChart, MACHINE_BUILDERS } from './machines.ts';
+import { type ChartName, EDITABLE_CHART_NAMES, kindOfChart, MACHINE_BUILDERS } from './machines.ts';
 import type { Rules } from './rules.ts';
 
 /** The fields of the object that such a function is given. */
@@ -35,7 +35,7 @@ function machineIn(made: unknown, name: string): AnyStateMachine {
     throw new NameRefused(name, 'no machine comes back', 'return what redraw(), provide() or createMachine() gives');
   const unknown = Object.keys(made as object).find((field) => !ROLE_FIELDS.includes(field));
   if (unknown !== undefined)
-    throw new NameRefused(unknown, `a role has no field "${unknown}"`, nearestText(unknown, ROLE_FIELDS));
+    throw new NameRefused(unknown, `a role has no field "${unknown}"`, nearestNameAdvice(unknown, ROLE_FIELDS));
   if (!Array.isArray(alphabet) || alphabet.length > MAX_EVENTS_PER_MACHINE)
     throw new NameRefused(
       'alphabet',
@@ -58,25 +58,25 @@ export function runChartEdit<Values>(
   asPrinted: AsPrinted = (role) => role,
   reportProgress: (line: string) => void = () => {},
 ) {
-  const runWith = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
+  const runWith = ({ redraw }: RedrawCalls): unknown => change({ ...given, redraw }, rules);
   // `RedrawCalls` supplies `redraw`, and tells from the source text whether several calls of it build on each other.
   const source = String(change);
   // JavaScript does not say which state an edit has misspelt. To find out, the function is run once more, on a copy of
   // the chart that records the names that are asked for.
-  const rerunOnCopy: Edit = (copy) => runWith(new Redraws(given, asPrinted, source, copy));
+  const rerunOnCopy: RerunOfEdit = (copy) => runWith(new RedrawCalls(given, asPrinted, source, copy));
   try {
-    const redraws = new Redraws(given, asPrinted, source);
+    const redraws = new RedrawCalls(given, asPrinted, source);
     const returned = redraws.unwrapped(machineIn(runWith(redraws), name));
     const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);
     const notes = [
       ...redraws.notesFor(returned),
-      ...notesNamed('lost-edit', missedDeletions(rerunOnCopy, given.machine, events)),
+      ...notesOfKind('lost-edit', warningsOfMissedDeletions(rerunOnCopy, given.machine, events)),
     ];
     const role = { ...given, machine };
     const reportStep = (state: string, event: string): void =>
       reportProgress(`@machine "${name}" in ${state}\n+${event}`);
-    const unchanged = notesNamed('unchanged-machine', isUnchanged(role, given, reportStep) ? [UNCHANGED] : []);
+    const unchanged = notesOfKind('unchanged-machine', isUnchanged(role, given, reportStep) ? [UNCHANGED] : []);
     return { role, notes: [...notes, ...unchanged], written: [...redraws.machines, returned] };
   } catch (error) {
     // If the error comes from a misspelt state, it is replaced by one that names the state.
@@ -100,20 +100,20 @@ export function runChartEdits(
   const charts: { [Name in ChartName]?: RoleMachine } = {};
   const notes: ModelNote[] = [];
   const written: AnyStateMachine[] = [];
-  for (const name of CHARTS) {
+  for (const name of EDITABLE_CHART_NAMES) {
     const change = changes[name] as MachineChange | undefined;
     if (change === undefined) continue;
     reportProgress(`@making the machine "${name}"`);
     const kind = kindOfChart(name);
     const builtIn = MACHINE_BUILDERS[kind](rules);
-    const asPrinted = printedUnder(() => MACHINE_BUILDERS[kind](rulesOfFile), builtIn);
+    const asPrinted = asPrintedUnderFileRules(() => MACHINE_BUILDERS[kind](rulesOfFile), builtIn);
     const made = namingMachineInErrors(name, () =>
       runChartEdit(name, change, charts[kind] ?? builtIn, rules, asPrinted, reportProgress),
     );
     charts[name] = made.role;
     written.push(...made.written);
-    notes.push(...aboutMachine(name, made.notes));
+    notes.push(...notesAboutMachine(name, made.notes));
   }
   // `surplusArgumentNotes` warns of arguments that the author has passed to an output, and that it ignores.
-  return { charts, notes: [...notes, ...surplusNotes(written)] };
+  return { charts, notes: [...notes, ...surplusArgumentNotes(written)] };
 }

@@ -8,40 +8,40 @@
  * - Finish the tables for the engines, for example by removing observations that a machine may not make.
  */
 
-import { causeOf, withoutUnattested } from '../machine/attested.ts';
+import { causeOf, withoutDisallowedObservations } from '../machine/allowed-observations.ts';
 import { NameRefused } from '../machine/chart-names.ts';
-import { refuseHiddenState } from '../machine/chart-states.ts';
-import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
+import { refuseStateOutsideContext } from '../machine/chart-states.ts';
+import { type CompleteTable, eventOfRow } from '../machine/complete-table.ts';
 import { checkHandlers } from '../machine/handler-checks.ts';
-import { handledBy, handles } from '../machine/handlers.ts';
+import { eventsHandledBy, hasHandlerForEvent } from '../machine/handlers.ts';
 import { type Outlines, outlineOf } from '../machine/outline.ts';
 import { MAX_STATES_OF_EDITED_MACHINE } from '../machine/redraw.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineRefused, MachineTable } from '../machine/table.ts';
-import type { Unreachable } from '../machine/unreachable.ts';
-import { aboutMachine, type ModelNote, notesNamed, withoutRepeats } from '../model-note.ts';
+import type { UnreachableEventsByMachine } from '../machine/unreachable.ts';
+import { type ModelNote, notesAboutMachine, notesOfKind, withoutDuplicateNotes } from '../model-note.ts';
 import { TIMERS } from '../names.ts';
-import { misspeltName, nearestText } from '../nearest-name.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../nearest-name.ts';
 import { type CompositeMessage, LOG_REPLIES, type Output } from '../outputs.ts';
-import { prunedChart } from '../plain/pruned.ts';
-import { type Fold, foldsOf } from './coordinator.ts';
-import { lostInCrash, withEffectiveOutputs } from './crash.ts';
+import { chartWithoutUnreachableParts } from '../plain/pruned.ts';
+import { builtInFoldsOf, type Fold } from './coordinator.ts';
+import { warningsOfOutputsLostInCrash, withEffectiveOutputs } from './crash.ts';
 import { droppedFieldsOf } from './dropped-fields.ts';
 import { withMissingAnswers, withSilentStepsObserved } from './edited-log.ts';
 import {
   type ChartName,
-  type ChildStarts,
   type EditedTables,
+  type InitialStatesOfChildren,
   kindOfChart,
   MACHINE_BUILDERS,
-  MACHINES,
+  MACHINE_KINDS,
   type MachineKind,
 } from './machines.ts';
-import { OBSERVABLE } from './observable.ts';
+import { ALLOWED_OBSERVATIONS } from './observable.ts';
 import { checkOutput, checkTags, tagsOf } from './output-checks.ts';
 import { withObservedPromises } from './promise-status.ts';
-import { childEventOf, legEvent, messageText, refusalOf } from './received-events.ts';
-import { firstAttemptOf } from './retries.ts';
+import { childEventOf, legEventOfMessage, messageText, refusedFormOfEvent } from './received-events.ts';
+import { withoutRetryFlag } from './retries.ts';
 import type { Rules } from './rules.ts';
 import { withOneChildTable } from './shared-child-table.ts';
 
@@ -56,7 +56,7 @@ export interface CompiledCharts {
   readonly machines: EditedTables;
   /** The transitions of each chart in words, for reports that show what a draft has changed. */
   readonly outlines?: Outlines;
-  readonly starts?: ChildStarts;
+  readonly starts?: InitialStatesOfChildren;
   /** The timers that only this draft has. */
   readonly timers: readonly string[];
   /** Warnings about what the file names, but what has no effect. */
@@ -71,7 +71,7 @@ export interface ChartCheckContext {
   /** The folds that the file adds. */
   readonly folds: readonly Fold[];
   /** The events whose handlers the author means never to run, by machine. */
-  readonly unreachable?: Unreachable | undefined;
+  readonly unreachable?: UnreachableEventsByMachine | undefined;
   /** Whether a property that the file adds reads this tag. */
   readonly readsTag: (tag: string) => boolean;
   /**
@@ -82,7 +82,7 @@ export interface ChartCheckContext {
   /** Only tables for a proof can have a message that names its receiver. This returns its event, if the children get it. */
   readonly eventAtChildren?: (sender: MachineKind, to: string, message: CompositeMessage) => EventObject | undefined;
   /** This is called with each chart once all its events are known. */
-  readonly onClosed?: (chart: RoleMachine) => void;
+  readonly onAlphabetComplete?: (chart: RoleMachine) => void;
 }
 
 /** Does the work, and puts the name of the machine before the message of a `NameRefused` that it throws. */
@@ -121,7 +121,7 @@ class ChartCompiler {
     this.draftContext = draftContext;
     const builtIn = (kind: MachineKind) => MACHINE_BUILDERS[kind](draftContext.rules);
     this.alphabets = Object.fromEntries(
-      MACHINES.map((kind) => [kind, [...(edited[kind] ?? builtIn(kind)).alphabet]]),
+      MACHINE_KINDS.map((kind) => [kind, [...(edited[kind] ?? builtIn(kind)).alphabet]]),
     ) as never;
     // If one child differs, the others need a table too, since all children will share one.
     const childrenDiffer = edited.firstChild !== undefined || edited.lastChild !== undefined;
@@ -133,11 +133,11 @@ class ChartCompiler {
   compile(): CompiledCharts {
     for (const fold of this.draftContext.folds) this.addFold(fold);
     const tables = this.tablesWithAllEvents();
-    for (const chart of this.charts.values()) this.draftContext.onClosed?.(chart);
+    for (const chart of this.charts.values()) this.draftContext.onAlphabetComplete?.(chart);
 
     const builtInChart = (name: ChartName) => MACHINE_BUILDERS[kindOfChart(name)](this.draftContext.rules).machine;
     this.draftContext.say('@repeating the steps of the machines');
-    refuseHiddenState([...this.charts].map(([name, role]) => [role, builtInChart(name)]));
+    refuseStateOutsideContext([...this.charts].map(([name, role]) => [role, builtInChart(name)]));
     for (const [name, table] of tables) namingMachineInErrors(name, () => this.check(name, table));
 
     const finished = new Map(
@@ -150,14 +150,14 @@ class ChartCompiler {
       ...withOneChildTable(finished),
       outlines,
       timers: [...this.timers],
-      notes: withoutRepeats(this.notes),
+      notes: withoutDuplicateNotes(this.notes),
       unchecked: this.unchecked,
     };
   }
 
   /** A new event may lead to new outputs, so the tables are computed again until no alphabet grows. */
-  private tablesWithAllEvents(): ReadonlyMap<ChartName, ClosedMachine> {
-    const tables = new Map<ChartName, ClosedMachine>();
+  private tablesWithAllEvents(): ReadonlyMap<ChartName, CompleteTable> {
+    const tables = new Map<ChartName, CompleteTable>();
     const countEvents = (): number => Object.values(this.alphabets).flat().length;
     let eventsBefore: number;
     do {
@@ -172,19 +172,19 @@ class ChartCompiler {
   }
 
   /** Removes each observation that the event of its step does not confirm (`observable.ts`), and warns of it. */
-  private withoutFalseReports(name: ChartName, unfiltered: ClosedMachine): ClosedMachine {
+  private withoutFalseReports(name: ChartName, unfiltered: CompleteTable): CompleteTable {
     const kind = kindOfChart(name);
     const builtIn = MACHINE_BUILDERS[kind](this.draftContext.rules).alphabet;
     const causes = unfiltered.alphabet.map((event) =>
       causeOf(event, builtIn, this.orders.has(event.type) && kind === 'leg'),
     );
-    const { table, notes } = withoutUnattested(unfiltered, OBSERVABLE[kind], causes);
-    this.notes.push(...aboutMachine(name, notes));
+    const { table, notes } = withoutDisallowedObservations(unfiltered, ALLOWED_OBSERVATIONS[kind], causes);
+    this.notes.push(...notesAboutMachine(name, notes));
     return table;
   }
 
   /** Computes the chart's reaction to every event in every state that it can reach. */
-  private computeTable(name: ChartName, role: RoleMachine): ClosedMachine {
+  private computeTable(name: ChartName, role: RoleMachine): CompleteTable {
     const { say } = this.draftContext;
     const table = new MachineTable(role, { states: MAX_STATES_OF_EDITED_MACHINE });
     for (let state = 0; state < table.keys.length; state++) {
@@ -194,11 +194,11 @@ class ChartCompiler {
         table.row(state, event);
       }
     }
-    return { ...table.closed(), alphabet: [...role.alphabet], definition: prunedChart(role) };
+    return { ...table.toCompleteTable(), alphabet: [...role.alphabet], definition: chartWithoutUnreachableParts(role) };
   }
 
   /** Checks each output, and adds the event that it causes to the alphabet of its receiver. */
-  private connectOutputs(name: ChartName, table: ClosedMachine): void {
+  private connectOutputs(name: ChartName, table: CompleteTable): void {
     const kind = kindOfChart(name);
     const seen = new Set<string>();
     for (const [row, , outputs] of table.rows)
@@ -208,14 +208,14 @@ class ChartCompiler {
         const key = JSON.stringify([output.type === 'answer' && event, output, sentText(output)]);
         if (seen.has(key)) continue;
         seen.add(key);
-        this.notes.push(...aboutMachine(name, checkOutput(kind, event, output)));
+        this.notes.push(...notesAboutMachine(name, checkOutput(kind, event, output)));
         if (output.type === 'arm') this.addTimer(name, output.timer);
         if (output.type === 'tell') this.orders.add(output.order);
         // The head passes its own CRASH on to the legs, which know that event already.
         if (output.type === 'tell' && output.order !== 'CRASH') this.addMessage('leg', { type: output.order });
         if (output.type !== 'send') continue;
         if (output.to !== undefined) this.addAddressed(kind, output.to, output.message);
-        else if (kind === 'child') this.addMessage('leg', legEvent(output.message));
+        else if (kind === 'child') this.addMessage('leg', legEventOfMessage(output.message));
         // The engines build the child's events for PREPARE themselves, so that message adds none.
         else if (output.message.type !== 'PREPARE') this.addToChild(childEventOf(output.message));
         else if (kind === 'operator')
@@ -237,8 +237,8 @@ class ChartCompiler {
 
   /** An engine may also deliver a retry as the first message, or let the child refuse, so those forms are added too. */
   private addToChild(event: EventObject): void {
-    for (const each of [event, firstAttemptOf(event)]) this.addMessage('child', each);
-    if (event.type === 'ATTEMPT' || event.type === 'COMPENSATE') this.addMessage('child', refusalOf(event));
+    for (const each of [event, withoutRetryFlag(event)]) this.addMessage('child', each);
+    if (event.type === 'ATTEMPT' || event.type === 'COMPENSATE') this.addMessage('child', refusedFormOfEvent(event));
   }
 
   private has(kind: MachineKind, event: EventObject): boolean {
@@ -274,9 +274,9 @@ class ChartCompiler {
     const receivers = this.editedChartsOf(to);
     const alike = builtIn.alphabet.filter((each) => each.type === type);
     if (alike.length > 0) refuseMisspelt(event, alike, receivers.length === 0 ? to : undefined);
-    else if (!receivers.some(({ machine }) => handles(machine, type))) {
-      const known = (receivers.length > 0 ? receivers : [builtIn]).flatMap(({ machine }) => handledBy(machine));
-      const remedy = `${nearestText(type, known)}; if it is new, add a handler for it to the ${to}`;
+    else if (!receivers.some(({ machine }) => hasHandlerForEvent(machine, type))) {
+      const known = (receivers.length > 0 ? receivers : [builtIn]).flatMap(({ machine }) => eventsHandledBy(machine));
+      const remedy = `${nearestNameAdvice(type, known)}; if it is new, add a handler for it to the ${to}`;
       throw new NameRefused(
         type.replace(/^VOTE\./, ''),
         `it sends "${type}", which no state of the ${to} handles`,
@@ -303,9 +303,9 @@ class ChartCompiler {
     const event = { type: `TIMER.${timer}` };
     if (MACHINE_BUILDERS[kind](this.draftContext.rules).alphabet.some(({ type }) => type === event.type)) return;
     const { machine } = this.charts.get(name) as RoleMachine;
-    if (!handles(machine, event.type)) {
-      const known = timersAmong(handledBy(machine));
-      const remedy = `${nearestText(timer, known)}; if it is new, add a handler for "${event.type}"`;
+    if (!hasHandlerForEvent(machine, event.type)) {
+      const known = timersAmong(eventsHandledBy(machine));
+      const remedy = `${nearestNameAdvice(timer, known)}; if it is new, add a handler for "${event.type}"`;
       throw new NameRefused(timer, `it starts the timer "${timer}", which none of its states handles`, remedy);
     }
     if (!(TIMERS as readonly string[]).includes(timer)) this.timers.add(timer);
@@ -320,8 +320,8 @@ class ChartCompiler {
     // The built-in `FOLD.refused` always has a field `code`, so `has` would not find it by its name alone.
     if (this.has('head', event) || name === 'refused')
       throw new NameRefused(name, `the head has a fold "${name}" already`, 'give yours another name');
-    if (!handles(head.machine, event.type)) {
-      const remedy = `${nearestText(event.type, handledBy(head.machine))}; add a handler for it to the head`;
+    if (!hasHandlerForEvent(head.machine, event.type)) {
+      const remedy = `${nearestNameAdvice(event.type, eventsHandledBy(head.machine))}; add a handler for it to the head`;
       throw new NameRefused(name, `no state of the head handles "${event.type}"`, remedy);
     }
     const carried = tagsOf(this.charts.get('leg') ?? MACHINE_BUILDERS.leg(this.draftContext.rules));
@@ -330,13 +330,13 @@ class ChartCompiler {
       throw new NameRefused(
         tag,
         `the fold "${name}" counts the tag "${tag}", which no leg carries`,
-        nearestText(tag, carried),
+        nearestNameAdvice(tag, carried),
       );
     this.add('head', event);
   }
 
   /** The checks that need the complete alphabets. */
-  private check(name: ChartName, table: ClosedMachine): void {
+  private check(name: ChartName, table: CompleteTable): void {
     const { rows } = table;
     const { rules, folds, unreachable, readsTag } = this.draftContext;
     const kind = kindOfChart(name);
@@ -357,7 +357,7 @@ class ChartCompiler {
         `a fold counts the tag "${counted}", which is for legs`,
         "give the child's tag another name",
       );
-    const foldEvents = [...folds, ...foldsOf(rules)].map(({ event }) => event.type);
+    const foldEvents = [...folds, ...builtInFoldsOf(rules)].map(({ event }) => event.type);
     /** Whether an engine can send this event of the alphabet under the draft's rules. */
     const mayCome = ({ type }: EventObject): boolean => {
       if (type.startsWith('ROGUE.')) return rules.coordinator === 'rogue';
@@ -367,14 +367,14 @@ class ChartCompiler {
     };
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
     const stateNotes = [
-      ...notesNamed('unobserved-vote', voteWarnings),
+      ...notesOfKind('unobserved-vote', voteWarnings),
       ...checkTags(kind, role, isRead),
-      ...notesNamed('lost-in-crash', lostInCrash(table)),
+      ...notesOfKind('lost-in-crash', warningsOfOutputsLostInCrash(table)),
     ];
     const dropped = droppedFieldsOf(kind, role.alphabet);
     const { notes, unchecked } = checkHandlers(role, builtIn.machine, { name, unreachable, mayCome, dropped });
     this.unchecked.push(...unchecked);
-    this.notes.push(...aboutMachine(name, [...stateNotes, ...notes]));
+    this.notes.push(...notesAboutMachine(name, [...stateNotes, ...notes]));
   }
 }
 
@@ -391,12 +391,12 @@ function refuseMisspelt(event: EventObject, alike: readonly EventObject[], uncha
     );
     const [name, known] = values.length === 0 ? [field, fields] : [String(value), values];
     // Numbers and error codes differ by one digit, so a new one is not taken for a typo.
-    const isTypo = !/^(EF-)?\d+$/.test(name) && misspeltName(name, known) !== undefined;
+    const isTypo = !/^(EF-)?\d+$/.test(name) && intendedNameIfTypo(name, known) !== undefined;
     if (known.includes(name) || (!isTypo && unchanged === undefined)) continue;
     throw new NameRefused(
       name,
       `it sends ${eventKey(event)}, whose "${name}" its receiver does not know`,
-      nearestText(name, known),
+      nearestNameAdvice(name, known),
     );
   }
   if (unchanged === undefined) return;
@@ -404,7 +404,7 @@ function refuseMisspelt(event: EventObject, alike: readonly EventObject[], uncha
   throw new NameRefused(
     event.type,
     `it sends ${key}, which the ${unchanged} does not know`,
-    nearestText(key, alike.map(eventKey)),
+    nearestNameAdvice(key, alike.map(eventKey)),
   );
 }
 
@@ -424,12 +424,12 @@ function refuseUnstarted(outputs: readonly Output[], builtIn: RoleMachine): void
   for (const output of outputs) {
     if ((output.type !== 'arm' && output.type !== 'disarm') || started.includes(output.timer)) continue;
     const reason = `it ${output.type === 'arm' ? 'resumes' : 'disarms'} the timer "${output.timer}", which it never starts`;
-    throw new NameRefused(output.timer, reason, nearestText(output.timer, started));
+    throw new NameRefused(output.timer, reason, nearestNameAdvice(output.timer, started));
   }
 }
 
 /** Adds and removes what every engine needs, so that none of them has to. */
-function forEngines(kind: MachineKind, table: ClosedMachine): ClosedMachine {
+function forEngines(kind: MachineKind, table: CompleteTable): CompleteTable {
   if (kind === 'log') return withSilentStepsObserved(withMissingAnswers(table));
   // A party that has crashed can start no timer and make no call.
   const effective = withEffectiveOutputs(table);

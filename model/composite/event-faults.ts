@@ -5,7 +5,7 @@
 
 import type { EventObject } from '../machine/setup.ts';
 import type { MachineKind } from './machines.ts';
-import { isLie } from './rogue-writes.ts';
+import { isRogueEvent } from './rogue-writes.ts';
 
 /** A call of the log gets no reply, or a refused write does not return the log's value. */
 const FAULTS_OF_LOG_REPLIES = {
@@ -63,6 +63,6 @@ function faultOfChildMessage(event: EventObject): string | undefined {
 /** The fault that the event needs, or undefined if it also comes in a run without faults. */
 export function faultOfEvent(machine: MachineKind, event: EventObject): string | undefined {
   if (Object.hasOwn(FAULT_BY_EVENT[machine], event.type)) return FAULT_BY_EVENT[machine][event.type];
-  if (isLie(event)) return 'rogue';
+  if (isRogueEvent(event)) return 'rogue';
   return machine === 'child' ? faultOfChildMessage(event) : undefined;
 }

@@ -7,14 +7,21 @@
  * from that, such as a new action on entering a state. States are compared by their dotted paths, so that a draft with
  * a new context variable still has the states of its baseline.
  */
-import { isHandledBy } from '../machine/handlers.ts';
+import { handlerMatchesEvent } from '../machine/handlers.ts';
 import type { OutlineChange } from '../machine/outline-changes.ts';
 import { eventKey } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
 import { statePathOfKey } from './changed-transitions.ts';
 import type { Draft } from './draft.ts';
 import { faultOfEvent } from './event-faults.ts';
-import { builtInMachine, CHARTS, kindOfChart, MACHINES, type MachineKind, machineOf } from './machines.ts';
+import {
+  builtInMachine,
+  EDITABLE_CHART_NAMES,
+  kindOfChart,
+  MACHINE_KINDS,
+  type MachineKind,
+  machineOf,
+} from './machines.ts';
 
 interface Transition {
   readonly path: string;
@@ -29,7 +36,7 @@ interface Transition {
 
 function transitionsOf(draft: Draft, machine: MachineKind): readonly Transition[] {
   const table = new MachineTable(machineOf(draft, machine));
-  table.close();
+  table.computeAllRows();
   const paths = table.keys.map(statePathOfKey);
   const events = table.events.map((event) => ({
     event: eventKey(event),
@@ -83,7 +90,7 @@ function withoutFaultIndependent(changes: readonly Transition[]): readonly Trans
 
 function faultsOfChangedRows(baseline: Draft, changed: Draft): readonly string[] {
   if ([baseline, changed].some(isWithoutTables)) return [];
-  return MACHINES.filter((machine) => machineOf(changed, machine) !== machineOf(baseline, machine))
+  return MACHINE_KINDS.filter((machine) => machineOf(changed, machine) !== machineOf(baseline, machine))
     .map((machine) => changesIn(transitionsOf(changed, machine), transitionsOf(baseline, machine)))
     .flatMap((changes) => (hasSpecialChild(changed) ? withoutFaultIndependent(changes) : changes))
     .flatMap(({ fault }) => fault ?? []);
@@ -97,13 +104,13 @@ type Handler = Pick<OutlineChange, 'machine' | 'trigger' | 'rows'>;
  * match `trigger` count.
  */
 function faultsOfEvents(draft: Draft, { machine: name, trigger, rows }: Handler): readonly (string | undefined)[] {
-  const chart = CHARTS.find((each) => each === name);
+  const chart = EDITABLE_CHART_NAMES.find((each) => each === name);
   if (chart === undefined) return [];
   const machine = kindOfChart(chart);
   const { alphabet } = isWithoutTables(draft) ? builtInMachine(draft, machine) : machineOf(draft, machine);
   const events = alphabet.filter((event) => {
     const ending = ` ${eventKey(event)}`;
-    return rows === undefined ? isHandledBy(trigger, event.type) : rows.some((row) => row.endsWith(ending));
+    return rows === undefined ? handlerMatchesEvent(trigger, event.type) : rows.some((row) => row.endsWith(ending));
   });
   return [...new Set(events.map((event) => faultOfEvent(machine, event)))];
 }

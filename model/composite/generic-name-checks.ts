@@ -8,19 +8,32 @@
  */
 
 import { NameRefused } from '../machine/chart-names.ts';
-import { handledBy, handles, isHandledBy } from '../machine/handlers.ts';
+import { eventsHandledBy, handlerMatchesEvent, hasHandlerForEvent } from '../machine/handlers.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { isMarked } from '../machine/unreachable.ts';
-import { aboutMachine, type ModelNote, withoutRepeats } from '../model-note.ts';
+import { isListedAsUnreachable } from '../machine/unreachable.ts';
+import { type ModelNote, notesAboutMachine, withoutDuplicateNotes } from '../model-note.ts';
 import { TIMERS } from '../names.ts';
-import { misspeltName, nearestText } from '../nearest-name.ts';
-import { type Output, SENDER } from '../outputs.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../nearest-name.ts';
+import { BACK_TO_SENDER, type Output } from '../outputs.ts';
 import { Chart } from '../system/chart.ts';
 import { type ChartCheckContext, namingMachineInErrors } from './edited-tables.ts';
-import { CALLER, type GenericPart, LOG_CLIENT, outputsIn, sourcesOfComputedOutputs } from './generic-part.ts';
-import { CHARTS, type ChartName, kindOfChart, MACHINE_BUILDERS, MACHINES, type MachineKind } from './machines.ts';
-import { checkOutput, checkTags, LOG_OF_ROLES, tagsOf } from './output-checks.ts';
-import { legEvent } from './received-events.ts';
+import {
+  CALLER_OF_LOG_CLIENT,
+  type GenericPart,
+  LOG_CLIENT,
+  outputsIn,
+  sourcesOfComputedOutputs,
+} from './generic-part.ts';
+import {
+  type ChartName,
+  EDITABLE_CHART_NAMES,
+  kindOfChart,
+  MACHINE_BUILDERS,
+  MACHINE_KINDS,
+  type MachineKind,
+} from './machines.ts';
+import { CUSTOM_LOG_ADVICE, checkOutput, checkTags, tagsOf } from './output-checks.ts';
+import { legEventOfMessage } from './received-events.ts';
 
 /**
  * An event that a message, an order or a timer causes. `to` is the receiving role or party. It is undefined for a
@@ -43,8 +56,10 @@ function sentBy(kind: MachineKind, output: Output): readonly SentEvent[] {
   if (output.type === 'arm') return [{ type: `TIMER.${output.timer}`, to: kind }];
   if (output.type !== 'send') return [];
   const { message, to } = output;
-  if (to !== undefined) return [{ type: message.type, to: to === SENDER ? undefined : to }];
-  return [kind === 'child' ? { type: legEvent(message).type, to: 'leg' } : { type: message.type, to: 'child' }];
+  if (to !== undefined) return [{ type: message.type, to: to === BACK_TO_SENDER ? undefined : to }];
+  return [
+    kind === 'child' ? { type: legEventOfMessage(message).type, to: 'leg' } : { type: message.type, to: 'child' },
+  ];
 }
 
 /** The role in an address: `child` for `child 2`. */
@@ -68,7 +83,7 @@ class NameCheck {
   constructor(open: GenericPart, draftContext: ChartCheckContext) {
     this.open = open;
     this.draftContext = draftContext;
-    this.editedCharts = CHARTS.flatMap((name) =>
+    this.editedCharts = EDITABLE_CHART_NAMES.flatMap((name) =>
       open.charts[name] === undefined ? [] : [[name, open.charts[name]] as const],
     );
     this.roles = new Map(Object.entries(open.roles).map(([role, { machine }]) => [role, new Chart(machine)]));
@@ -82,7 +97,7 @@ class NameCheck {
     ]);
     this.computed = [
       ...this.editedCharts.flatMap(([name, role]) => sourcesOfComputedOutputs(role, this.builtIn(name))),
-      ...[...this.roles.values()].flatMap(({ computed }) => computed),
+      ...[...this.roles.values()].flatMap(({ computedActionSources: computed }) => computed),
     ];
   }
 
@@ -108,7 +123,8 @@ class NameCheck {
       this.checkSent({ type: event.type, to: 'head' });
       const carried = tagsOf(this.open.charts.leg ?? this.builtIn('leg'));
       const tag = tags.find((each) => !carried.includes(each));
-      if (tag !== undefined) throw new NameRefused(tag, `no leg carries the tag "${tag}"`, nearestText(tag, carried));
+      if (tag !== undefined)
+        throw new NameRefused(tag, `no leg carries the tag "${tag}"`, nearestNameAdvice(tag, carried));
     }
   }
 
@@ -119,7 +135,9 @@ class NameCheck {
   /** Checks the names of the added roles, and the demands on a role that replaces the log. */
   private checkRoles(): void {
     const { roles, network, charts } = this.open;
-    const taken = Object.keys(roles).find((role) => [...CHARTS, CALLER].includes(role as ChartName));
+    const taken = Object.keys(roles).find((role) =>
+      [...EDITABLE_CHART_NAMES, CALLER_OF_LOG_CLIENT].includes(role as ChartName),
+    );
     if (taken !== undefined)
       throw new NameRefused(
         taken,
@@ -131,7 +149,7 @@ class NameCheck {
       throw new NameRefused(
         called,
         `network.calls names "${called}", which is no role of this file`,
-        nearestText(called, Object.keys(roles)),
+        nearestNameAdvice(called, Object.keys(roles)),
       );
     const client = roles[LOG_CLIENT];
     if (client === undefined) return;
@@ -160,7 +178,7 @@ class NameCheck {
     if (chart !== undefined) return [...chart.handlers.keys()];
     const edited = this.editedCharts.flatMap(([name, each]) => (kindOfChart(name) === role ? [each] : []));
     return [...edited, ...(role in this.open.charts ? [] : [this.builtIn(role as MachineKind)])].flatMap(
-      ({ machine }) => handledBy(machine),
+      ({ machine }) => eventsHandledBy(machine),
     );
   }
 
@@ -168,19 +186,23 @@ class NameCheck {
   private checkSent({ type, to }: SentEvent): void {
     const role = to === undefined ? undefined : roleOf(to);
     // A log client addresses the party that it serves as `caller`, and may only answer that party's call.
-    if (role === CALLER && type === 'ANSWER') return;
-    if (role === CALLER)
-      throw new NameRefused(type, `a ${CALLER} does not take "${type}"`, nearestText(type, ['ANSWER']));
-    if (role === 'log') throw new NameRefused(type, `it sends "${type}" to the log`, LOG_OF_ROLES);
+    if (role === CALLER_OF_LOG_CLIENT && type === 'ANSWER') return;
+    if (role === CALLER_OF_LOG_CLIENT)
+      throw new NameRefused(
+        type,
+        `a ${CALLER_OF_LOG_CLIENT} does not take "${type}"`,
+        nearestNameAdvice(type, ['ANSWER']),
+      );
+    if (role === 'log') throw new NameRefused(type, `it sends "${type}" to the log`, CUSTOM_LOG_ADVICE);
     const all = [...ADDRESSED, ...this.roles.keys()];
-    const isBuiltIn = (MACHINES as readonly (string | undefined)[]).includes(role);
+    const isBuiltIn = (MACHINE_KINDS as readonly (string | undefined)[]).includes(role);
     if (role !== undefined && !isBuiltIn && !all.includes(role))
-      throw new NameRefused(role, `it sends "${type}" to "${to}", which is no role`, nearestText(role, all));
+      throw new NameRefused(role, `it sends "${type}" to "${to}", which is no role`, nearestNameAdvice(role, all));
     if (isBuiltIn && this.builtIn(role as MachineKind).alphabet.some((event) => event.type === type)) return;
     const known = (role === undefined ? all : [role]).flatMap((each) => this.handlersOf(each));
-    if (known.some((handler) => isHandledBy(handler, type))) return;
+    if (known.some((handler) => handlerMatchesEvent(handler, type))) return;
     const reason = `"${type}" goes to ${role === undefined ? 'some role' : `the ${role}`}, but no state handles it`;
-    throw new NameRefused(type.replace(/^(TIMER|VOTE|FOLD)\./, ''), reason, nearestText(type, known));
+    throw new NameRefused(type.replace(/^(TIMER|VOTE|FOLD)\./, ''), reason, nearestNameAdvice(type, known));
   }
 
   /** Lists the types of the events that the edited charts and added roles may cause at this role. */
@@ -193,13 +215,14 @@ class NameCheck {
 
   /** Refuses a handler for an event that is not among those `coming`, unless the file marks it as unreachable. */
   private refuseUnsentEvents(name: string, handlers: readonly string[], coming: readonly string[]): void {
-    const unmarked = handlers.filter((handler) => !isMarked(this.draftContext.unreachable, name, handler));
+    const unmarked = handlers.filter((handler) => !isListedAsUnreachable(this.draftContext.unreachable, name, handler));
     const event = unmarked.find(
       (handler) =>
-        !coming.some((type) => isHandledBy(handler, type)) && !this.mayBeComputed(handler.replace(/^TIMER\./, '')),
+        !coming.some((type) => handlerMatchesEvent(handler, type)) &&
+        !this.mayBeComputed(handler.replace(/^TIMER\./, '')),
     );
     if (event !== undefined)
-      throw new NameRefused(event, `it handles "${event}", which never comes to it`, nearestText(event, coming));
+      throw new NameRefused(event, `it handles "${event}", which never comes to it`, nearestNameAdvice(event, coming));
   }
 
   private checkChart(name: ChartName, role: RoleMachine): void {
@@ -210,30 +233,30 @@ class NameCheck {
     const eventFor = (output: Output): string => (output.type === 'answer' ? output.reply : '');
     const notes = outputs.flatMap((output) => checkOutput(kind, eventFor(output), output));
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
-    this.notes.push(...aboutMachine(name, [...notes, ...checkTags(kind, role, isRead)]));
+    this.notes.push(...notesAboutMachine(name, [...notes, ...checkTags(kind, role, isRead)]));
     const coming = [
       ...this.builtIn(name).alphabet.map(({ type }) => type),
       ...(kind === 'head' ? folds.map(({ event }) => event.type) : []),
       ...new Chart(role.machine).raises,
       ...this.eventsSentTo(kind),
     ];
-    this.refuseUnsentEvents(name, handledBy(role.machine), coming);
+    this.refuseUnsentEvents(name, eventsHandledBy(role.machine), coming);
     for (const output of outputs) {
       if (output.type === 'disarm' && !coming.includes(`TIMER.${output.timer}`) && !this.mayBeComputed(output.timer))
         throw new NameRefused(
           output.timer,
           `it disarms the timer "${output.timer}", which it never starts`,
-          nearestText(`TIMER.${output.timer}`, coming),
+          nearestNameAdvice(`TIMER.${output.timer}`, coming),
         );
       if (
         output.type === 'arm' &&
-        !handles(role.machine, `TIMER.${output.timer}`) &&
-        misspeltName(output.timer, TIMERS) !== undefined
+        !hasHandlerForEvent(role.machine, `TIMER.${output.timer}`) &&
+        intendedNameIfTypo(output.timer, TIMERS) !== undefined
       )
         throw new NameRefused(
           output.timer,
           `none of its states handles the timer "${output.timer}"`,
-          nearestText(output.timer, TIMERS),
+          nearestNameAdvice(output.timer, TIMERS),
         );
     }
   }
@@ -266,5 +289,5 @@ export function checkedNames(
   names.check();
   const isBuiltIn = (timer: string): boolean => (TIMERS as readonly string[]).includes(timer);
   const computed = timersWithLength.filter((timer) => names.mayBeComputed(timer) && !isBuiltIn(timer));
-  return { timers: [...new Set([...names.timers, ...computed])], notes: withoutRepeats(names.notes) };
+  return { timers: [...new Set([...names.timers, ...computed])], notes: withoutDuplicateNotes(names.notes) };
 }

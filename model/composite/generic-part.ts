@@ -4,18 +4,18 @@
  * as tables are. This file has their type, and finds out what a chart may send without running it.
  */
 import type { AnyStateMachine } from 'xstate';
-import { handles } from '../machine/handlers.ts';
+import { hasHandlerForEvent } from '../machine/handlers.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { OUTPUT_TYPES, type Output } from '../outputs.ts';
 import { Chart, nodesOf, transitionsOf } from '../system/chart.ts';
 import type { RoleDefinition, SystemDefinition, SystemProperty } from '../system/definition.ts';
 import type { EditedCharts } from './edited-tables.ts';
-import { CHARTS, type ChartName, kindOfChart, MACHINE_BUILDERS, machineOf } from './machines.ts';
+import { type ChartName, EDITABLE_CHART_NAMES, kindOfChart, MACHINE_BUILDERS, machineOf } from './machines.ts';
 
 /** A role of this name replaces the built-in log: every party calls its own instance of that role. */
 export const LOG_CLIENT = 'logClient';
 /** The address by which a log client answers the party that it serves. */
-export const CALLER = 'caller';
+export const CALLER_OF_LOG_CLIENT = 'caller';
 
 /** The network of a system, without the option `timely`, under which timers wait until no message is in flight. */
 export interface DraftNetwork extends Omit<NonNullable<SystemDefinition['network']>, 'timely'> {
@@ -109,9 +109,9 @@ export const namesReceiver = (role: RoleMachine, builtIn: RoleMachine): boolean 
  * Whether this chart may receive events beyond those that the built-in routes between head, leg and child bring. Where
  * a message is computed at run time, the answer is yes, to be safe.
  */
-export function isAddressed({ open, rules }: WithCharts, name: ChartName): boolean {
+export function mayGetAddressedMessages({ open, rules }: WithCharts, name: ChartName): boolean {
   if (open === undefined) return false;
-  const edited = CHARTS.flatMap((each) => {
+  const edited = EDITABLE_CHART_NAMES.flatMap((each) => {
     const role = open.charts[each];
     return role === undefined ? [] : [{ role, builtIn: MACHINE_BUILDERS[kindOfChart(each)](rules) }];
   });
@@ -125,6 +125,6 @@ export function isAddressed({ open, rules }: WithCharts, name: ChartName): boole
     .flatMap((output) => (output.type === 'send' && output.to !== undefined ? [output.message.type] : []));
   const sentByAddedRoles = addedRoles.flatMap(({ sends }) => sends.map(({ message }) => message));
   const { machine: child } = open.charts[name] ?? open.charts.child ?? MACHINE_BUILDERS.child(rules);
-  const someRoleComputes = addedRoles.some(({ computed }) => computed.length > 0);
-  return someRoleComputes || [...sentByName, ...sentByAddedRoles].some((type) => handles(child, type));
+  const someRoleComputes = addedRoles.some(({ computedActionSources: computed }) => computed.length > 0);
+  return someRoleComputes || [...sentByName, ...sentByAddedRoles].some((type) => hasHandlerForEvent(child, type));
 }

@@ -48,7 +48,7 @@ export function minPostsOf(rule: JoinRule, children: number): number {
   }
 }
 
-export function outcomeOf(rule: JoinRule): JoinOutcome {
+export function successStateOfJoinRule(rule: JoinRule): JoinOutcome {
   switch (rule.kind) {
     case 'ALL_REQUIRED':
     case 'ALL_THEN_OPTIONAL':

@@ -5,25 +5,25 @@
  */
 
 import type { Parsed } from '../input.ts';
-import type { ClosedMachine, RoleSource } from '../machine/closed-machine.ts';
+import type { ChartOrTable, CompleteTable } from '../machine/complete-table.ts';
 import { MachineRefused } from '../machine/machine-refused.ts';
-import { type LeftOut, readLeftOut, withoutPiece } from '../machine/omissions.ts';
+import { machineWithOmission, type OmissionInChart, parseOmissionName } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import type { EditedMachine } from '../machine/unaffected.ts';
 import { operatorMachine } from './operator.ts';
-import { READ_BY, type RuleName, type Rules } from './rules.ts';
+import { RULE_NAMES_BY_PARTY, type RuleName, type Rules } from './rules.ts';
 import { childMachine } from './variants/child.ts';
 import { headMachine } from './variants/head.ts';
 import { legMachine } from './variants/leg.ts';
 import { decisionLogMachine } from './variants/log.ts';
 
 /** A coordinator has one head, and one leg per child. */
-export const MACHINES = ['head', 'leg', 'child', 'log', 'operator'] as const;
-export type MachineKind = (typeof MACHINES)[number];
+export const MACHINE_KINDS = ['head', 'leg', 'child', 'log', 'operator'] as const;
+export type MachineKind = (typeof MACHINE_KINDS)[number];
 
 /** What a draft file can edit: the machine of all parties of a kind, or that of the first or last preparing child. */
-export const CHARTS = [...MACHINES, 'firstChild', 'lastChild'] as const;
-export type ChartName = (typeof CHARTS)[number];
+export const EDITABLE_CHART_NAMES = [...MACHINE_KINDS, 'firstChild', 'lastChild'] as const;
+export type ChartName = (typeof EDITABLE_CHART_NAMES)[number];
 
 export const kindOfChart = (name: ChartName): MachineKind =>
   name === 'firstChild' || name === 'lastChild' ? 'child' : name;
@@ -32,7 +32,7 @@ export const kindOfChart = (name: ChartName): MachineKind =>
  * All children run on one table. If the first or the last child has a chart of its own, the states of that chart are
  * appended to the table, and these are the numbers of their initial states.
  */
-export interface ChildStarts {
+export interface InitialStatesOfChildren {
   readonly firstChild?: number;
   readonly lastChild?: number;
 }
@@ -41,7 +41,11 @@ export interface ChildStarts {
  * The number of a child's initial state. `place` is the child's index. The children that are required and can prepare
  * come first, and `preparing` is their number.
  */
-export function startOfChild({ written }: Pick<WithMachines, 'written'>, place: number, preparing: number): number {
+export function initialStateOfChild(
+  { written }: Pick<WithMachines, 'written'>,
+  place: number,
+  preparing: number,
+): number {
   const { firstChild, lastChild } = written?.starts ?? {};
   if (preparing === 1 && firstChild !== undefined && lastChild !== undefined)
     throw new MachineRefused('the draft has a firstChild and a lastChild, but only one child prepares');
@@ -70,25 +74,29 @@ function cachedByRules<Name extends RuleName>(
 
 /** For each kind, the function that builds its machine from the rules. */
 export const MACHINE_BUILDERS: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>> = {
-  head: cachedByRules(READ_BY.coordinator, headMachine),
-  leg: cachedByRules(READ_BY.coordinator, legMachine),
-  child: cachedByRules(READ_BY.child, childMachine),
-  log: cachedByRules(READ_BY.log, decisionLogMachine),
-  operator: cachedByRules(READ_BY.log, operatorMachine),
+  head: cachedByRules(RULE_NAMES_BY_PARTY.coordinator, headMachine),
+  leg: cachedByRules(RULE_NAMES_BY_PARTY.coordinator, legMachine),
+  child: cachedByRules(RULE_NAMES_BY_PARTY.child, childMachine),
+  log: cachedByRules(RULE_NAMES_BY_PARTY.log, decisionLogMachine),
+  operator: cachedByRules(RULE_NAMES_BY_PARTY.log, operatorMachine),
 };
 
 /** The tables of the machines that a draft file has edited. */
-export type EditedTables = { readonly [Kind in MachineKind]?: ClosedMachine };
+export type EditedTables = { readonly [Kind in MachineKind]?: CompleteTable };
 
 /** The part of a `Draft` that decides its machines. `isOpen` says that they cannot be made into tables. */
 interface WithMachines {
   readonly rules: Rules;
-  readonly omission?: LeftOut<MachineKind>;
-  readonly written?: { readonly machines?: EditedTables; readonly starts?: ChildStarts; readonly isOpen?: true };
+  readonly omission?: OmissionInChart<MachineKind>;
+  readonly written?: {
+    readonly machines?: EditedTables;
+    readonly starts?: InitialStatesOfChildren;
+    readonly isOpen?: true;
+  };
 }
 
 /** The machine for the engines that run tables: the file's finished table, or the built-in chart to make one from. */
-export function machineOf(draft: WithMachines, kind: MachineKind): RoleSource {
+export function machineOf(draft: WithMachines, kind: MachineKind): ChartOrTable {
   if (draft.written?.isOpen === true)
     throw new MachineRefused(
       'this draft runs on the generic engine, which sim, verify, compare, replay and draft show have',
@@ -98,7 +106,7 @@ export function machineOf(draft: WithMachines, kind: MachineKind): RoleSource {
 
 /** The tables that the draft's file has made. A draft for the generic engine has none. */
 export const editedTables = (draft: WithMachines): readonly EditedMachine[] =>
-  MACHINES.flatMap((name) => {
+  MACHINE_KINDS.flatMap((name) => {
     const edited = draft.written?.machines?.[name];
     return edited === undefined ? [] : [{ name, edited, given: builtInMachine(draft, name) }];
   });
@@ -106,7 +114,9 @@ export const editedTables = (draft: WithMachines): readonly EditedMachine[] =>
 /** The machine that the rules and the omission give, without the edits of the draft's file. */
 export function builtInMachine({ rules, omission }: WithMachines, kind: MachineKind): RoleMachine {
   const built = MACHINE_BUILDERS[kind](rules);
-  return omission?.chart === kind ? { ...built, machine: withoutPiece(built.machine, omission.omission) } : built;
+  return omission?.chart === kind
+    ? { ...built, machine: machineWithOmission(built.machine, omission.omission) }
+    : built;
 }
 
 /** The machines that the draft changes by an omission or by its file, as tables or as charts (`open.charts`). */
@@ -117,9 +127,9 @@ export function editedMachines({
 }: WithMachines & { readonly open?: { readonly charts: object } }): readonly MachineKind[] {
   const charts = Object.keys({ ...written?.machines, ...open?.charts }) as ChartName[];
   const kinds = [...charts.map(kindOfChart), omission?.chart];
-  return MACHINES.filter((kind) => kinds.includes(kind));
+  return MACHINE_KINDS.filter((kind) => kinds.includes(kind));
 }
 
 /** Looks up the name of an omission in the charts that the rules give. */
-export const leftOutOf = (rules: Rules, name: string): Parsed<LeftOut<MachineKind>> =>
-  readLeftOut(MACHINES, (kind) => MACHINE_BUILDERS[kind](rules).machine, name);
+export const parseCompositeOmission = (rules: Rules, name: string): Parsed<OmissionInChart<MachineKind>> =>
+  parseOmissionName(MACHINE_KINDS, (kind) => MACHINE_BUILDERS[kind](rules).machine, name);

@@ -8,16 +8,16 @@
  *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `causedByInjectedEvent`
  *   accepts only the named events, and only if they come from the engine.
  */
-import { injected, type Observable } from '../machine/attested.ts';
+import { type AllowedObservations, causedByInjectedEvent } from '../machine/allowed-observations.ts';
 import { LOG_REPLIES } from '../outputs.ts';
 import type { MachineKind } from './machines.ts';
 
-const COORDINATOR: Observable = {
+const COORDINATOR: AllowedObservations = {
   acts: ['prepare.sent', 'decision.sent', 'declared', 'receipt', 'handle.checked', 'compensation.issued'],
   facts: { 'vote.received': ({ event, isAddedMessage }, { vote }) => isAddedMessage || event.type === `VOTE.${vote}` },
 };
 
-export const OBSERVABLE: Readonly<Record<MachineKind, Observable>> = {
+export const ALLOWED_OBSERVATIONS: Readonly<Record<MachineKind, AllowedObservations>> = {
   head: COORDINATOR,
   leg: COORDINATOR,
   child: {
@@ -41,10 +41,10 @@ export const OBSERVABLE: Readonly<Record<MachineKind, Observable>> = {
       'certificate.accepted': ({ event, isAddedMessage }, { value }) =>
         isAddedMessage || (event.type === 'DECISION' && event.evidence === true && event.value === value),
       'decision.received': ({ isAddedMessage }) => isAddedMessage,
-      'effect.changed': injected('EFFECT.changed'),
+      'effect.changed': causedByInjectedEvent('EFFECT.changed'),
     },
   },
   log: { acts: ['log.effective'], facts: {} },
   /** An operator who was asked to intervene may read the log first. */
-  operator: { acts: [], facts: { 'operator.act': injected('INTERVENE', ...LOG_REPLIES) } },
+  operator: { acts: [], facts: { 'operator.act': causedByInjectedEvent('INTERVENE', ...LOG_REPLIES) } },
 };

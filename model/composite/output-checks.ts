@@ -5,13 +5,13 @@
  */
 
 import { NameRefused } from '../machine/chart-names.ts';
-import { listOf, type NewState, statesIn } from '../machine/redraw.ts';
+import { type ChartStateConfig, listOf, statesWithPathsIn } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { type ModelNote, notesNamed } from '../model-note.ts';
+import { type ModelNote, notesOfKind } from '../model-note.ts';
 import { CHILD_STATES, REJECTION_CODES, type Role } from '../names.ts';
-import { misspeltName, nearestText } from '../nearest-name.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../nearest-name.ts';
 import { observationSchema } from '../observation.ts';
-import { envelope } from '../observation-envelope.ts';
+import { commonLineFields } from '../observation-envelope.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
 import { NOTHING_TO_POST, READ_ONLY } from './coordinator.ts';
 import { LEG_TAGS } from './coordinator-leg.ts';
@@ -48,17 +48,17 @@ const DECISIONS = ['COMMIT', 'ABORT'];
 
 function requireOneOf(what: string, value: unknown, known: readonly string[]): void {
   const name = String(value);
-  if (!known.includes(name)) throw new NameRefused(name, `"${name}" is no ${what}`, nearestText(name, known));
+  if (!known.includes(name)) throw new NameRefused(name, `"${name}" is no ${what}`, nearestNameAdvice(name, known));
 }
 
 /** The advice for an author who asks more of the log than it can do. */
-export const LOG_OF_ROLES =
+export const CUSTOM_LOG_ADVICE =
   'the built-in log takes only a read, and a cas of COMMIT or ABORT. For more, write a log made of roles, with a logClient, as in examples/drafts/log-that-forgets.ts and log-with-epochs.ts';
 
 function requireKnownToLog(what: string, value: unknown, known: readonly string[]): void {
   const name = String(value);
   if (!known.includes(name))
-    throw new NameRefused(name, `"${name}" is no ${what}`, `${nearestText(name, known)}; ${LOG_OF_ROLES}`);
+    throw new NameRefused(name, `"${name}" is no ${what}`, `${nearestNameAdvice(name, known)}; ${CUSTOM_LOG_ADVICE}`);
 }
 
 function requireKnownFields(what: string, value: object, known: readonly string[]): void {
@@ -91,7 +91,7 @@ function checkPrepare(message: { readonly retry?: unknown }): void {
  */
 export function checkOutput(kind: MachineKind, event: string, output: Output): readonly ModelNote[] {
   if (output.type === 'send' && output.to === 'log')
-    throw new NameRefused('sendTo', 'it sends a message to the log', LOG_OF_ROLES);
+    throw new NameRefused('sendTo', 'it sends a message to the log', CUSTOM_LOG_ADVICE);
   const isAddressed = output.type === 'send' && output.to !== undefined && (kind === 'head' || kind === 'child');
   if (output.type === 'send' && output.to !== undefined && !isAddressed)
     throw new NameRefused(
@@ -109,7 +109,7 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
       if (output.message.type === 'VOTE') requireName('a vote', output.message.vote);
       if (kind !== 'child' && output.message.type === 'PREPARE') checkPrepare(output.message);
       if (kind !== 'operator' || output.message.type === 'OPERATOR') return [];
-      return notesNamed('instant-message', [
+      return notesOfKind('instant-message', [
         `its message "${output.message.type}" arrives at once and exactly once, so a delay, a loss and a duplicate are not checked; send it from a role of your own to check those`,
       ]);
     case 'call': {
@@ -140,7 +140,7 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
       requireOneOf('value of the log', output.write, DECISIONS);
       return [];
     case 'observe':
-      return notesNamed('unread-name', checkObservation(ROLE_OF[kind], output.observation));
+      return notesOfKind('unread-name', checkObservation(ROLE_OF[kind], output.observation));
   }
 }
 
@@ -165,7 +165,7 @@ const FREE_TEXT_FIELDS: Readonly<Record<string, Readonly<Record<string, readonly
 export function checkObservation(role: Role, observation: Readonly<Record<string, unknown>>): readonly string[] {
   const type = String(observation?.type);
   requireOneOf('observation', type, [...FIELDS_BY_OBSERVATION.keys()]);
-  const fields = Object.keys(FIELDS_BY_OBSERVATION.get(type) ?? {}).filter((name) => !(name in envelope));
+  const fields = Object.keys(FIELDS_BY_OBSERVATION.get(type) ?? {}).filter((name) => !(name in commonLineFields));
   requireKnownFields(`the observation "${type}"`, observation, fields);
   // The schema is that of a whole line, so the fields that an engine would add get placeholder values.
   const seen = observationSchema.safeParse({ seq: 0, at: 0, composite: 'C', party: role, role, ...observation });
@@ -180,9 +180,11 @@ export function checkObservation(role: Role, observation: Readonly<Record<string
     const value = observation[field];
     if (typeof value !== 'string' || known.includes(value)) return [];
     // The source's error codes differ by one digit, so an unknown one is not taken for a typo.
-    if (!/^EF-\d{3}$/.test(value) && misspeltName(value, known) !== undefined)
+    if (!/^EF-\d{3}$/.test(value) && intendedNameIfTypo(value, known) !== undefined)
       requireOneOf(`${field} of the observation "${type}"`, value, known);
-    return [`the ${field} "${value}" of "${type}" is allowed, but no property knows it; ${nearestText(value, known)}`];
+    return [
+      `the ${field} "${value}" of "${type}" is allowed, but no property knows it; ${nearestNameAdvice(value, known)}`,
+    ];
   });
 }
 
@@ -196,10 +198,11 @@ const TAGS_OF: Readonly<Record<MachineKind, readonly string[]>> = {
 };
 
 /** Whether a tag looks like a typo of one that the engines read. */
-export const isMisspeltTag = (tag: string): boolean => misspeltName(tag, Object.values(TAGS_OF).flat()) !== undefined;
+export const isMisspeltTag = (tag: string): boolean =>
+  intendedNameIfTypo(tag, Object.values(TAGS_OF).flat()) !== undefined;
 
 export const tagsOf = ({ machine }: RoleMachine): readonly string[] => [
-  ...new Set([...statesIn(machine.config as NewState)].flatMap(([{ tags }]) => listOf(tags))),
+  ...new Set([...statesWithPathsIn(machine.config as ChartStateConfig)].flatMap(([{ tags }]) => listOf(tags))),
 ];
 
 /**
@@ -217,12 +220,12 @@ export function checkTags(
     if (known.includes(tag)) return [];
     const other = kind === 'child' ? 'leg' : kind === 'leg' ? 'child' : undefined;
     if (other !== undefined && TAGS_OF[other].includes(tag))
-      throw new NameRefused(tag, `the tag "${tag}" is for a ${other}`, nearestText(tag, known));
+      throw new NameRefused(tag, `the tag "${tag}" is for a ${other}`, nearestNameAdvice(tag, known));
     if (isRead(tag)) return [];
-    if (kind === 'leg' || misspeltName(tag, known) !== undefined) {
-      const remedy = `${nearestText(tag, known)}${kind === 'leg' ? '; if it is new, count it under `folds`' : ''}`;
+    if (kind === 'leg' || intendedNameIfTypo(tag, known) !== undefined) {
+      const remedy = `${nearestNameAdvice(tag, known)}${kind === 'leg' ? '; if it is new, count it under `folds`' : ''}`;
       throw new NameRefused(tag, `nothing reads the tag "${tag}"`, remedy);
     }
-    return notesNamed('unread-name', [`nothing reads the tag "${tag}"; ${nearestText(tag, known)}`]);
+    return notesOfKind('unread-name', [`nothing reads the tag "${tag}"; ${nearestNameAdvice(tag, known)}`]);
   });
 }

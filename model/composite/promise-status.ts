@@ -4,7 +4,7 @@
  * whether some child will write a decision if the coordinator is gone. The author of a draft file may forget the tag on
  * a new state, so it is set here from what the child has reported in the trace.
  */
-import { type ClosedMachine, stateOfRow } from '../machine/closed-machine.ts';
+import { type CompleteTable, stateOfRow } from '../machine/complete-table.ts';
 import type { Output } from '../outputs.ts';
 import { NOTHING_TO_POST } from './coordinator.ts';
 
@@ -29,7 +29,7 @@ export function promiseStatusAfter(before: PromiseStatus, outputs: readonly Outp
 }
 
 /** For each state of a child's table, the statuses with which it can be reached. State 0 is the initial one. */
-function statusesIn(table: ClosedMachine): readonly ReadonlySet<PromiseStatus>[] {
+function statusesIn(table: CompleteTable): readonly ReadonlySet<PromiseStatus>[] {
   const statuses = table.states.map((_, state) => new Set<PromiseStatus>(state === 0 ? ['none'] : []));
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
@@ -44,7 +44,7 @@ function statusesIn(table: ClosedMachine): readonly ReadonlySet<PromiseStatus>[]
 }
 
 /** Corrects the tags of each state that all paths reach with the same status. Elsewhere the author's tags stay. */
-export function withObservedPromises(table: ClosedMachine): ClosedMachine {
+export function withObservedPromises(table: CompleteTable): CompleteTable {
   const statuses = statusesIn(table);
   const states = table.states.map((state, number) => {
     const [status, ...otherStatuses] = statuses[number] ?? [];

@@ -3,7 +3,7 @@ import { MachineRefused } from '../machine/machine-refused.ts';
 import type { EventObject } from '../machine/setup.ts';
 import type { CompositeMessage } from '../outputs.ts';
 import { dataText, NotData } from '../system/data.ts';
-import { firstAttemptOf } from './retries.ts';
+import { withoutRetryFlag } from './retries.ts';
 
 /**
  * The child's event for a message. ATTEMPT and COMPENSATE ask for an effect that the sink may refuse, so their events
@@ -27,11 +27,11 @@ export function messageText(message: EventObject): string {
 }
 
 /** The refused form of an accepted ATTEMPT or COMPENSATE. `withoutRetryFlag` removes its field `retry`. */
-export const refusalOf = (accepted: EventObject): EventObject =>
-  ({ ...firstAttemptOf(accepted), act: 'refused' }) as EventObject;
+export const refusedFormOfEvent = (accepted: EventObject): EventObject =>
+  ({ ...withoutRetryFlag(accepted), act: 'refused' }) as EventObject;
 
 /** The leg's event for a child's message. A vote is part of the event's name, as in `VOTE.PREPARED`. */
-export function legEvent(message: CompositeMessage): EventObject {
+export function legEventOfMessage(message: CompositeMessage): EventObject {
   if (message.type === 'VOTE') {
     const { vote, ...rest } = message;
     return { ...rest, type: `VOTE.${vote}` };

@@ -10,7 +10,7 @@ import {
   type SwitchName,
 } from './switches.ts';
 
-export const REPAIRS: readonly SwitchName[] = SWITCH_NAMES.filter(
+export const REPAIRED_SWITCHES: readonly SwitchName[] = SWITCH_NAMES.filter(
   (name) => SWITCHES[name].domain === 'composite' && REFERENCE_SWITCHES[name] !== PUBLISHED_SWITCHES[name],
 );
 
@@ -24,5 +24,5 @@ export const BASIC_REPAIRS: readonly SwitchName[] = [
 ];
 
 /** These switches with their values, as they follow the name of a draft: `+cdl_key=id+provider_autovoid=at_time`. */
-export const suffixFor = (names: readonly SwitchName[], values: Switches): string =>
+export const draftNameSuffixFor = (names: readonly SwitchName[], values: Switches): string =>
   names.map((name) => `+${name}=${values[name]}`).join('');

@@ -4,8 +4,8 @@
  * functions here find out. In messages of other types, `retry` is ordinary data.
  */
 import { type ChartReaction, type ChartState, ChartStates } from '../machine/chart-states.ts';
-import type { ClosedMachine } from '../machine/closed-machine.ts';
-import { handledBy } from '../machine/handlers.ts';
+import type { CompleteTable } from '../machine/complete-table.ts';
+import { eventsHandledBy } from '../machine/handlers.ts';
 import { MachineRefused } from '../machine/machine-refused.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 
@@ -25,7 +25,7 @@ export function retryOf(event: EventObject): EventObject | undefined {
 }
 
 /** The message as it was sent the first time. */
-export function firstAttemptOf<Event extends EventObject>(event: Event): Event {
+export function withoutRetryFlag<Event extends EventObject>(event: Event): Event {
   if (!isRetry(event)) return event;
   const { retry: _, ...first } = event as Event & { readonly retry: true };
   return first as unknown as Event;
@@ -35,13 +35,13 @@ export function firstAttemptOf<Event extends EventObject>(event: Event): Event {
 function retryPairsIn(alphabet: readonly EventObject[]): readonly (readonly [retry: number, first: number])[] {
   const keys = alphabet.map(eventKey);
   return alphabet.flatMap((event, retry) => {
-    const first = isRetry(event) ? keys.indexOf(eventKey(firstAttemptOf(event))) : -1;
+    const first = isRetry(event) ? keys.indexOf(eventKey(withoutRetryFlag(event))) : -1;
     return first < 0 ? [] : [[retry, first] as const];
   });
 }
 
 /** Whether some state of a child's table reacts to a retry in another way than to the first message. */
-export function tableTellsRetriesApart({ alphabet, states, rows }: ClosedMachine): boolean {
+export function tableTellsRetriesApart({ alphabet, states, rows }: CompleteTable): boolean {
   const reactions = new Map(rows.map(([row, ...reaction]) => [row, JSON.stringify(reaction)]));
   const reactionOf = (state: number, event: number): string | undefined =>
     reactions.get(state * alphabet.length + event);
@@ -50,7 +50,7 @@ export function tableTellsRetriesApart({ alphabet, states, rows }: ClosedMachine
   );
 }
 
-export const areAlike = (one: ChartReaction | null, other: ChartReaction | null): boolean =>
+export const areSameChartReaction = (one: ChartReaction | null, other: ChartReaction | null): boolean =>
   one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
 
 /** A chart with data may have endlessly many states. If it has more than these, retries are kept apart. */
@@ -71,7 +71,9 @@ export function chartTellsRetriesApart(role: RoleMachine): boolean {
 }
 
 function findsDifference(role: RoleMachine): boolean {
-  const addedTypes = handledBy(role.machine).filter((type) => !role.alphabet.some((event) => event.type === type));
+  const addedTypes = eventsHandledBy(role.machine).filter(
+    (type) => !role.alphabet.some((event) => event.type === type),
+  );
   const alphabet = [...role.alphabet, ...addedTypes.map((type) => ({ type }))];
   const chart = new ChartStates({ ...role, alphabet });
   const pairs = retryPairsIn(alphabet);
@@ -87,7 +89,8 @@ function findsDifference(role: RoleMachine): boolean {
   const reached = new Set([chart.initial]);
   for (const state of reached) {
     if (reached.size > MAX_SEARCHED_STATES) return true;
-    if (pairs.some(([retry, first]) => !areAlike(reactionTo(state, retry), reactionTo(state, first)))) return true;
+    if (pairs.some(([retry, first]) => !areSameChartReaction(reactionTo(state, retry), reactionTo(state, first))))
+      return true;
     for (const event of alphabet.keys()) reached.add(reactionTo(state, event)?.target ?? state);
   }
   return false;

@@ -11,14 +11,14 @@ import type { LogAccess, LogReply } from '../outputs.ts';
 /** A read or write of the log whose reply a party is waiting for. */
 export type AwaitedAccess = LogAccess & { readonly isLie?: true };
 
-export const isLie = ({ type }: EventObject): boolean => type.startsWith('ROGUE.');
+export const isRogueEvent = ({ type }: EventObject): boolean => type.startsWith('ROGUE.');
 
 /** Returns the access that a party starts in its reaction to `event`, marked if that event is a lie. */
 export const accessStartedOn = (event: EventObject, access: LogAccess): AwaitedAccess =>
-  isLie(event) ? { ...access, isLie: true } : access;
+  isRogueEvent(event) ? { ...access, isLie: true } : access;
 
 /** Removes the field `isLie` from an access whose reply nobody waits for any more, since that field then has no effect. */
-export const abandoned = ({ isLie: _, ...access }: AwaitedAccess): LogAccess => access;
+export const withoutLieMark = ({ isLie: _, ...access }: AwaitedAccess): LogAccess => access;
 
 /** The event that the caller's machine gets for the log's reply. */
 export const replyEventFor = (access: AwaitedAccess, reply: LogReply): LogReply =>

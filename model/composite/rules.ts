@@ -3,7 +3,7 @@
  * what a child does when its timer fires. The types of the rules' values, and the switches that a user can set, are
  * derived from the rows of these tables.
  */
-import { type Rule, type SwitchesOf, type ValuesOf, valuesUnder } from '../rule.ts';
+import { type Rule, ruleValuesUnderSwitches, type SwitchesOf, type ValuesOf } from '../rule.ts';
 import { CHILD_RULES } from './child-rules.ts';
 import { COORDINATOR_RULES } from './coordinator-rules.ts';
 import { LOG_RULES } from './log-rules.ts';
@@ -23,15 +23,15 @@ const namesIn = <Name extends RuleName>(table: Readonly<Record<Name, Rule>>): re
  * The rules that the machines of a party may read. The operator counts as a part of the log. `machines.ts` caches a
  * machine by the values of just these rules.
  */
-export const READ_BY = {
+export const RULE_NAMES_BY_PARTY = {
   child: [...namesIn(CHILD_RULES), 'profile'],
   coordinator: namesIn(COORDINATOR_RULES),
   log: [...namesIn(LOG_RULES), 'profile'],
 } as const;
 
-export type ChildRules = Pick<Rules, (typeof READ_BY.child)[number]>;
-export type CoordinatorRules = Pick<Rules, (typeof READ_BY.coordinator)[number]>;
-export type LogRules = Pick<Rules, (typeof READ_BY.log)[number]>;
+export type ChildRules = Pick<Rules, (typeof RULE_NAMES_BY_PARTY.child)[number]>;
+export type CoordinatorRules = Pick<Rules, (typeof RULE_NAMES_BY_PARTY.coordinator)[number]>;
+export type LogRules = Pick<Rules, (typeof RULE_NAMES_BY_PARTY.log)[number]>;
 
 export function isRuleName(name: string): name is RuleName {
   return Object.hasOwn(RULES, name);
@@ -39,7 +39,7 @@ export function isRuleName(name: string): name is RuleName {
 
 /** Returns the value of every rule under these switches. `changed` overrides values, as a mutation does. */
 export function rulesOf(switches: RuleSwitches, changed: Partial<Rules> = {}): Rules {
-  return valuesUnder(RULES, switches, changed);
+  return ruleValuesUnderSwitches(RULES, switches, changed);
 }
 
 /** Every value that a rule may have, the reference's first. */

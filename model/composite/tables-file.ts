@@ -4,14 +4,14 @@
  */
 import { initialTransition, transition } from 'xstate';
 import * as z from 'zod';
-import { type ClosedMachine, eventOfRow, isClosed, stateOfRow } from '../machine/closed-machine.ts';
+import { type CompleteTable, eventOfRow, isCompleteTable, stateOfRow } from '../machine/complete-table.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { OUTPUT_TYPES } from '../outputs.ts';
-import { foldsIn } from './coordinator.ts';
+import { foldsOfDraft } from './coordinator.ts';
 import type { Draft } from './draft.ts';
 import type { JoinRule } from './join-rule.ts';
 import { type MachineKind, machineOf } from './machines.ts';
-import { hasUnnamedSender } from './unnamed-senders.ts';
+import { hasPlaceholderSender } from './unnamed-senders.ts';
 
 const index = z.int().min(0);
 const event = z.looseObject({ type: z.string() });
@@ -79,7 +79,7 @@ const HAS_FEATURE = {
   'interacting composites': ({ rules }) => rules.cdlKey === 'id' || rules.decisionFor === 'whatever_is_pending',
   firstChild: ({ written }) => written?.starts?.firstChild !== undefined,
   lastChild: ({ written }) => written?.starts?.lastChild !== undefined,
-  'messages to all children': ({ written }) => written?.machines.child?.alphabet.some(hasUnnamedSender) === true,
+  'messages to all children': ({ written }) => written?.machines.child?.alphabet.some(hasPlaceholderSender) === true,
   roles: (_, { hasRoles }) => hasRoles === true,
 } as const satisfies Readonly<Record<string, (draft: Draft, composite: TabledComposite) => boolean>>;
 
@@ -114,7 +114,7 @@ export const tablesJsonSchema = (): object => z.toJSONSchema(tablesFileSchema, {
 export function tablesFileOf(draft: Draft, composite: TabledComposite): TablesFile {
   function tableOf(kind: MachineKind): Table {
     const source = machineOf(draft, kind);
-    const table = isClosed(source) ? tableOfEditedMachine(source) : tableOfBuiltInMachine(source);
+    const table = isCompleteTable(source) ? tableOfEditedMachine(source) : tableOfBuiltInMachine(source);
     const hasEffect = ({ from, to, outputs }: Table['transitions'][number]): boolean =>
       from !== to || outputs.length > 0;
     return { ...table, transitions: table.transitions.filter(hasEffect) };
@@ -127,7 +127,7 @@ export function tablesFileOf(draft: Draft, composite: TabledComposite): TablesFi
     draft: draft.name,
     features,
     ...(Object.keys(starts).length > 0 && { starts }),
-    folds: foldsIn(draft, composite.joinRule).map((fold) => foldSchema.parse(fold)),
+    folds: foldsOfDraft(draft, composite.joinRule).map((fold) => foldSchema.parse(fold)),
     machines: {
       head: tableOf('head'),
       leg: tableOf('leg'),
@@ -176,7 +176,7 @@ function tableByXState({ machine, alphabet }: RoleMachine): Table {
   return { source: 'xstate', events: alphabet.map((each) => ({ ...each })), states, transitions };
 }
 
-const tableOfEditedMachine = (table: ClosedMachine): Table => ({
+const tableOfEditedMachine = (table: CompleteTable): Table => ({
   source: 'draft file',
   events: table.alphabet.map((each) => ({ ...each })),
   states: table.states.map(({ key, tags: own }) => ({ name: key, tags: [...own] })),

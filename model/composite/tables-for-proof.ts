@@ -5,12 +5,12 @@
  *
  * Whatever the tables could not express is refused with `ProofRefused`.
  */
-import { statesOf } from '../machine/chart-states.ts';
-import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
+import { chartStatesOf } from '../machine/chart-states.ts';
+import { type CompleteTable, eventOfRow } from '../machine/complete-table.ts';
 import { HiddenStateRefused, MachineRefused } from '../machine/machine-refused.ts';
 import type { Outlines } from '../machine/outline.ts';
 import type { EventObject, RoleMachine } from '../machine/setup.ts';
-import { type CompositeMessage, type Output, SENDER } from '../outputs.ts';
+import { BACK_TO_SENDER, type CompositeMessage, type Output } from '../outputs.ts';
 import { Chart } from '../system/chart.ts';
 import { ProofRefused } from './called-roles.ts';
 import { withDishonestCoordinator } from './dishonest.ts';
@@ -18,7 +18,7 @@ import type { Draft, DraftFileChanges } from './draft.ts';
 import { compileCharts } from './edited-tables.ts';
 import { type GenericPart, LOG_CLIENT } from './generic-part.ts';
 import { MACHINE_BUILDERS, type MachineKind } from './machines.ts';
-import { hasUnnamedSender, readsSender, UNNAMED } from './unnamed-senders.ts';
+import { hasPlaceholderSender, PLACEHOLDER_SENDERS, readsSender } from './unnamed-senders.ts';
 
 export const refuseReadOfSender = (party: string, { type }: EventObject): never => {
   throw new ProofRefused(
@@ -27,15 +27,18 @@ export const refuseReadOfSender = (party: string, { type }: EventObject): never 
 };
 
 /** The role in an address: `acceptor` for `acceptor 2`. */
-export const roleIn = (address: string): string => address.replace(/ \d+$/, '');
+export const roleOfPartyAddress = (address: string): string => address.replace(/ \d+$/, '');
 
 /** A role that never sends has no effect on any other party, so a proof leaves it out, whatever else the role does. */
-export const isSilent = ({ roles }: GenericPart, role: string): boolean =>
+export const isRoleThatNeverSends = ({ roles }: GenericPart, role: string): boolean =>
   role !== LOG_CLIENT && roles[role] !== undefined && !new Chart(roles[role].machine).maySend;
 
 /** Adds the field `from` to a message. Its value is a placeholder such as `any child`, since a proof has no names. */
 const withUnnamedSender = (message: CompositeMessage, sender: MachineKind): CompositeMessage =>
-  ({ ...message, from: sender === 'head' ? UNNAMED.head : UNNAMED.child }) as unknown as CompositeMessage;
+  ({
+    ...message,
+    from: sender === 'head' ? PLACEHOLDER_SENDERS.head : PLACEHOLDER_SENDERS.child,
+  }) as unknown as CompositeMessage;
 
 /** Returns the event that the children get for this message, or undefined if the message goes to an added role. */
 function eventAtChildren(
@@ -44,29 +47,31 @@ function eventAtChildren(
   to: string,
   message: CompositeMessage,
 ): EventObject | undefined {
-  if (to === 'child' || to === SENDER) return withUnnamedSender(message, sender);
-  const role = roleIn(to);
+  if (to === 'child' || to === BACK_TO_SENDER) return withUnnamedSender(message, sender);
+  const role = roleOfPartyAddress(to);
   if (role !== LOG_CLIENT && Object.hasOwn(open.roles, role)) return undefined;
   throw new ProofRefused(`a message from the ${sender} to "${to}", but only those to all children and to roles`);
 }
 
 /** Names the sender in each message, resolves each reply, and shows the monitors that a child has taken a message. */
-function withUnnamedSenders(open: GenericPart, kind: MachineKind, table: ClosedMachine): ClosedMachine {
+function withUnnamedSenders(open: GenericPart, kind: MachineKind, table: CompleteTable): CompleteTable {
   const outputsOf = (event: EventObject & { readonly from?: unknown }, output: Output): readonly Output[] => {
     if (output.type !== 'send' || output.to === undefined) return [output];
-    if (output.to === SENDER && event.from !== UNNAMED.child)
+    if (output.to === BACK_TO_SENDER && event.from !== PLACEHOLDER_SENDERS.child)
       throw new ProofRefused(`a reply of the ${kind} to ${event.type}, which no child has sent`);
-    const to = output.to === SENDER ? 'child' : output.to;
-    return isSilent(open, roleIn(to)) ? [] : [{ type: 'send', to, message: withUnnamedSender(output.message, kind) }];
+    const to = output.to === BACK_TO_SENDER ? 'child' : output.to;
+    return isRoleThatNeverSends(open, roleOfPartyAddress(to))
+      ? []
+      : [{ type: 'send', to, message: withUnnamedSender(output.message, kind) }];
   };
-  const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
+  const rows = table.rows.map(([row, next, outputs]): CompleteTable['rows'][number] => {
     const event = table.alphabet[eventOfRow(table, row)] as EventObject;
     // `moved` is the trace line which says that a party has taken an event.
     const taken: Output = { type: 'observe', observation: { type: 'moved', event: event.type, state: '', tags: [] } };
     return [
       row,
       next,
-      [...(hasUnnamedSender(event) ? [taken] : []), ...outputs.flatMap((each) => outputsOf(event, each))],
+      [...(hasPlaceholderSender(event) ? [taken] : []), ...outputs.flatMap((each) => outputsOf(event, each))],
     ];
   });
   return { ...table, rows };
@@ -74,11 +79,11 @@ function withUnnamedSenders(open: GenericPart, kind: MachineKind, table: ClosedM
 
 /** Throws if the chart reads the sender of a message. It tries each message of `sendTo` in each reachable state. */
 function refuseReadsOfSenders(role: RoleMachine): void {
-  const chart = statesOf(role);
+  const chart = chartStatesOf(role);
   const states = new Set([chart.initial]);
   for (const state of states)
     for (const [number, event] of role.alphabet.entries()) {
-      if (hasUnnamedSender(event) && readsSender(state.snapshot, event)) refuseReadOfSender(role.role, event);
+      if (hasPlaceholderSender(event) && readsSender(state.snapshot, event)) refuseReadOfSender(role.role, event);
       states.add(chart.reaction(state, number)?.target ?? state);
     }
 }
@@ -100,7 +105,7 @@ function compileForProof(draft: Draft, open: GenericPart, { isOpen: _, ...writte
       readsTag: () => true,
       say: () => {},
       eventAtChildren: (sender, to, message) => eventAtChildren(open, sender, to, message),
-      onClosed: refuseReadsOfSenders,
+      onAlphabetComplete: refuseReadsOfSenders,
     },
   );
   const machines = Object.fromEntries(

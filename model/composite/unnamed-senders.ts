@@ -4,12 +4,12 @@
  * see one voter, however many have voted.
  */
 import { type AnyMachineSnapshot, type EventObject, transition } from 'xstate';
-import { FOR_REPLY } from '../system/messages.ts';
+import { SENDER_KEY_FOR_REPLY } from '../system/messages.ts';
 
-export const UNNAMED = { child: 'any child', head: 'any head' } as const;
+export const PLACEHOLDER_SENDERS = { child: 'any child', head: 'any head' } as const;
 
-export const hasUnnamedSender = (event: EventObject): boolean =>
-  'from' in event && (event.from === UNNAMED.child || event.from === UNNAMED.head);
+export const hasPlaceholderSender = (event: EventObject): boolean =>
+  'from' in event && (event.from === PLACEHOLDER_SENDERS.child || event.from === PLACEHOLDER_SENDERS.head);
 
 /** Whether the object `wanted` occurs anywhere inside `data`. */
 function contains(data: unknown, wanted: object, seen = new Set<unknown>()): boolean {
@@ -34,7 +34,7 @@ export function readsSender(snapshot: AnyMachineSnapshot, event: EventObject & {
     },
   };
   // `reply` finds the sender under this key, so a reply does not count as a read of `from`.
-  Object.defineProperty(watched, FOR_REPLY, { value: event.from });
+  Object.defineProperty(watched, SENDER_KEY_FOR_REPLY, { value: event.from });
   const [next, actions] = transition(snapshot.machine, snapshot, watched);
   const results = [next.context, next.output, ...actions.map(({ params }: { readonly params?: unknown }) => params)];
   return isRead || contains(results, watched);

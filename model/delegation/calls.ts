@@ -18,7 +18,10 @@ export interface TaskEffectCounts {
 }
 
 /** The task begins: the calls that need approval wait, and all others are in flight. */
-export const callsFor = ({ own, approved, byDelegates }: TaskEffectCounts, before: CallCounters): CallCounters => ({
+export const callsAtTaskStart = (
+  { own, approved, byDelegates }: TaskEffectCounts,
+  before: CallCounters,
+): CallCounters => ({
   ...before,
   waiting: approved,
   flying: own - approved,
@@ -37,12 +40,12 @@ export const callsAfterRecordLoss = ({ flying, delegates }: CallCounters): CallC
 });
 
 /** A call in flight has taken effect. */
-export const landed = (calls: CallCounters): Partial<CallCounters> => ({
+export const afterCallTakesEffect = (calls: CallCounters): Partial<CallCounters> => ({
   flying: calls.flying - 1,
   standing: calls.standing + 1,
 });
 
-export const landedAtDelegates = ({ delegates }: CallCounters): Partial<CallCounters> => ({
+export const afterDelegateCallTakesEffect = ({ delegates }: CallCounters): Partial<CallCounters> => ({
   delegates: { ...delegates, flying: delegates.flying - 1, standing: delegates.standing + 1 },
 });
 

@@ -4,9 +4,9 @@
  * `partial`, `refused`, or `nothing` if there was no effect. It is stored under the request's idempotency key, so that
  * a retry gets the same answer. The wrong values of `rules` plant bugs.
  */
-import { combinedTestimony, type Delegates, NO_DELEGATES } from './delegates.ts';
+import { combinedStatedOutcome, type Delegates, NO_DELEGATES } from './delegates.ts';
 import type { DelegationRules } from './rules.ts';
-import type { Testimony } from './vocabulary.ts';
+import type { StatedOutcome } from './vocabulary.ts';
 
 /** The calls are only counted, because all effects of one task are alike. */
 export interface CallCounters {
@@ -24,7 +24,7 @@ export interface CallCounters {
   readonly isDoubled: boolean;
   readonly delegates: Delegates;
   /** The stored answers under the keys 1 and 2. Only a faulty delegator uses the second key. */
-  readonly answers: readonly [Testimony | null, Testimony | null];
+  readonly answers: readonly [StatedOutcome | null, StatedOutcome | null];
 }
 
 export const NO_CALLS: CallCounters = {
@@ -46,7 +46,7 @@ interface CompensationRequest {
 }
 
 export interface CompensationReply {
-  readonly says: Testimony;
+  readonly says: StatedOutcome;
   /** How many effects this request reverses, including effects that are reversed a second time. */
   readonly reversed: number;
   /** The organization has answered under this key before. */
@@ -63,7 +63,7 @@ export const mustAskDelegates = (rules: DelegationRules, { delegates }: CallCoun
  * Answers a request to compensate. It returns undefined while the organization must wait for its calls in flight (the
  * rule `quiesces`) or for its delegates.
  */
-export function answerTo(
+export function answerToCompensationRequest(
   rules: DelegationRules,
   calls: CallCounters,
   { key, act }: CompensationRequest,
@@ -76,12 +76,12 @@ export function answerTo(
   if (mustAskDelegates(rules, calls)) return undefined;
   const own = ownReversal(rules, calls, act);
   const ofDelegates = delegates.isHeard && delegates.says !== null ? [delegates.says] : [];
-  const says = combinedTestimony([own.says, ...ofDelegates]);
+  const says = combinedStatedOutcome([own.says, ...ofDelegates]);
   return { ...own, says, repeat: false, after: { ...own.after, answers: answersWith(calls, key, says) } };
 }
 
 /** Returns the stored answers with `says` under this key. */
-export const answersWith = ({ answers }: CallCounters, key: 1 | 2, says: Testimony): CallCounters['answers'] =>
+export const answersWith = ({ answers }: CallCounters, key: 1 | 2, says: StatedOutcome): CallCounters['answers'] =>
   key === 1 ? [says, answers[1]] : [answers[0], says];
 
 /** Reverses the effects of the organization's own calls, as far as `act` allows. */

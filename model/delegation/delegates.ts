@@ -4,7 +4,7 @@
  * all of them, since a single missing answer already makes the whole answer incomplete.
  */
 import type { DelegationRules } from './rules.ts';
-import type { Testimony } from './vocabulary.ts';
+import type { StatedOutcome } from './vocabulary.ts';
 
 export interface Delegates {
   /** Whether the task has delegates at all. */
@@ -16,7 +16,7 @@ export interface Delegates {
   /** The organization has passed the request for compensation on. */
   readonly isAsked: boolean;
   /** The delegates' answer. `isHeard` says whether the organization has received it. */
-  readonly says: Testimony | null;
+  readonly says: StatedOutcome | null;
   readonly isHeard: boolean;
 }
 
@@ -32,7 +32,7 @@ export const NO_DELEGATES: Delegates = {
 
 /** What the delegates answer, how many reversals they carry out for this request, and their counters afterwards. */
 export interface Reversal {
-  readonly says: Testimony;
+  readonly says: StatedOutcome;
   readonly reversed: number;
   readonly after: Delegates;
 }
@@ -59,7 +59,7 @@ export function reversedByDelegates(
 }
 
 /** The answer for a whole task. Parts without effects do not count, and if the others disagree, it is `partial`. */
-export function combinedTestimony(parts: readonly Testimony[]): Testimony {
+export function combinedStatedOutcome(parts: readonly StatedOutcome[]): StatedOutcome {
   const withEffects = parts.filter((says) => says !== 'nothing');
   const [first = 'nothing'] = withEffects;
   return withEffects.every((says) => says === first) ? first : 'partial';

@@ -2,7 +2,13 @@
  * The events of the delegator's machine (`delegator.ts`): the organization's messages, timers, and requests from within
  * the delegator's own company. In EVIDENCE, `says` is what the organization has signed about the task's effects.
  */
-import { FLAWS, type Flaw, TERMINAL_STATUSES, type TerminalStatus, type Testimony } from './vocabulary.ts';
+import {
+  EVIDENCE_FLAWS,
+  type EvidenceFlaw,
+  type StatedOutcome,
+  TERMINAL_STATUSES,
+  type TerminalStatus,
+} from './vocabulary.ts';
 
 export type DelegatorEvent =
   | { readonly type: 'STATUS'; readonly status: TerminalStatus }
@@ -10,8 +16,8 @@ export type DelegatorEvent =
   | {
       readonly type: 'EVIDENCE';
       readonly evidence: 'acknowledgement' | 'declaration';
-      readonly says: Testimony;
-      readonly flaw?: Flaw;
+      readonly says: StatedOutcome;
+      readonly flaw?: EvidenceFlaw;
     }
   /** The response to the atomic call CANCEL_AND_COMPENSATE, which has both the status `canceled` and the evidence. */
   | { readonly type: 'CANCELED_AND_COMPENSATED'; readonly says: 'reversed' | 'nothing' }
@@ -47,7 +53,7 @@ export const DELEGATOR_ALPHABET: readonly DelegatorEvent[] = [
     (says): DelegatorEvent => ({ type: 'EVIDENCE', evidence: 'acknowledgement', says }),
   ),
   { type: 'EVIDENCE', evidence: 'declaration', says: 'nothing' },
-  ...FLAWS.flatMap((flaw): readonly DelegatorEvent[] => [
+  ...EVIDENCE_FLAWS.flatMap((flaw): readonly DelegatorEvent[] => [
     { type: 'EVIDENCE', evidence: 'acknowledgement', says: 'reversed', flaw },
     { type: 'EVIDENCE', evidence: 'declaration', says: 'nothing', flaw },
   ]),

@@ -5,7 +5,12 @@
  */
 import { and, not, stateIn } from 'xstate';
 import type { DelegatorEvent } from './delegator-events.ts';
-import { type Applicability, isProvenInapplicable, type Offer, type TerminalStatus } from './vocabulary.ts';
+import {
+  cancelLeavesNoEffects,
+  type GateApplicability,
+  type OrganizationCapabilities,
+  type TerminalStatus,
+} from './vocabulary.ts';
 
 export interface DelegatorContext {
   /** The task was revoked. */
@@ -31,7 +36,7 @@ export interface DelegatorGuardArgs {
 }
 
 /** What opens an obligation for a task, and what settles it. */
-export interface ObligationTerms extends Pick<Offer, 'hasCancelAndCompensate'> {
+export interface ObligationTerms extends Pick<OrganizationCapabilities, 'hasCancelAndCompensate'> {
   /** False if a cancel of this task can leave no effects, so that it opens no obligation. */
   readonly isGated: boolean;
   /** The statuses that open an obligation. */
@@ -39,20 +44,20 @@ export interface ObligationTerms extends Pick<Offer, 'hasCancelAndCompensate'> {
   /** What evidence must say in order to discharge the obligation. */
   readonly final: readonly Evidence['says'][];
   /** Whether the delegator accepts the evidence in this event as genuine. */
-  readonly isTaken: (guardArgs: DelegatorGuardArgs) => boolean;
+  readonly acceptsEvidence: (guardArgs: DelegatorGuardArgs) => boolean;
 }
 
-export const obligationTermsOf = (task: Applicability & Offer): ObligationTerms => ({
+export const obligationTermsOf = (task: GateApplicability & OrganizationCapabilities): ObligationTerms => ({
   hasCancelAndCompensate: task.hasCancelAndCompensate,
   /**
    * GATE-17, 32, AMB-G05: The gate applies unless the task is read-only, or both sides share a transaction coordinator.
    */
-  isGated: !isProvenInapplicable(task),
+  isGated: !cancelLeavesNoEffects(task),
   obliging: ['canceled', 'failed', 'rejected'],
   /** AMB-G01: a statement about a running task does not cover what happens later. */
   final: ['reversed', 'nothing'],
   /** AMB-G02: evidence must pass every check. */
-  isTaken: ({ context, event }) => evidenceIn(event)?.flaw === undefined && !context.isIdentityRevoked,
+  acceptsEvidence: ({ context, event }) => evidenceIn(event)?.flaw === undefined && !context.isIdentityRevoked,
 });
 
 export const isStatusEvent =
@@ -60,7 +65,7 @@ export const isStatusEvent =
   ({ event }: DelegatorGuardArgs): boolean =>
     event.type === 'STATUS' && event.status === status;
 
-export function delegatorGuards({ isGated, obliging, final, isTaken }: ObligationTerms) {
+export function delegatorGuards({ isGated, obliging, final, acceptsEvidence: isTaken }: ObligationTerms) {
   const settlesBy = (evidence: string) => (guardArgs: DelegatorGuardArgs) => {
     const received = evidenceIn(guardArgs.event);
     return received?.evidence === evidence && final.includes(received.says) && isTaken(guardArgs);

@@ -18,16 +18,19 @@ import {
 } from './delegator-guards.ts';
 import type { DelegationRules } from './rules.ts';
 import {
-  type Applicability,
   EFFECT_CAPABLE_CLASSES,
-  type Offer,
+  type GateApplicability,
+  type OrganizationCapabilities,
   TERMINAL_STATUSES,
   type TerminalStatus,
 } from './vocabulary.ts';
 
 type Guard = (guardArgs: unknown) => boolean;
 
-export function delegatorMachine(rules: DelegationRules, task: Applicability & Offer): RoleMachine {
+export function delegatorMachine(
+  rules: DelegationRules,
+  task: GateApplicability & OrganizationCapabilities,
+): RoleMachine {
   const terms = termsUnder(rules, task);
   const record = new Variant<DelegatorGuardArgs>(referenceDelegator(terms));
   wrongRecords(record, rules);
@@ -49,7 +52,7 @@ const UNGATED: Partial<Record<DelegationRules['gatedStates'], readonly TerminalS
 };
 
 /** What opens an obligation and what settles it under these rules. */
-function termsUnder(rules: DelegationRules, task: Applicability & Offer): ObligationTerms {
+function termsUnder(rules: DelegationRules, task: GateApplicability & OrganizationCapabilities): ObligationTerms {
   const ofReference = obligationTermsOf(task);
   return {
     ...ofReference,
@@ -57,13 +60,13 @@ function termsUnder(rules: DelegationRules, task: Applicability & Offer): Obliga
     obliging: ofReference.obliging.filter((status) => !UNGATED[rules.gatedStates]?.includes(status)),
     // Under `ack`, any acknowledgement ends the budget hold, even "nothing yet" about a task that is still running.
     final: rules.holdOffAt === 'ack' ? [...ofReference.final, 'nothing yet'] : ofReference.final,
-    isTaken: (guardArgs) => {
+    acceptsEvidence: (guardArgs) => {
       const { evidence, flaw } = evidenceIn(guardArgs.event) ?? {};
       // The source's sample code checks only the signer of a declaration, and only the task of an acknowledgement.
       const checkedBySampleCode = evidence === 'declaration' ? 'other organization' : 'other task';
       if (rules.evidenceBinding === 'as_coded') return evidence !== undefined && flaw !== checkedBySampleCode;
       const isMissed = OVERLOOKED_FLAWS[rules.evidenceBinding] === `${evidence} ${flaw}`;
-      return ofReference.isTaken(guardArgs) || (isMissed && !guardArgs.context.isIdentityRevoked);
+      return ofReference.acceptsEvidence(guardArgs) || (isMissed && !guardArgs.context.isIdentityRevoked);
     },
   };
 }

@@ -76,7 +76,7 @@ export function referenceDelegator(terms: ObligationTerms): AnyStateMachine {
         const received = evidenceIn(event);
         if (received === undefined) return;
         const { evidence, says, flaw } = received;
-        const accepted = terms.isTaken({ context, event });
+        const accepted = terms.acceptsEvidence({ context, event });
         enqueue(
           observe({ type: 'evidence.received', evidence, says, ...(flaw === undefined ? {} : { flaw }), accepted }),
         );

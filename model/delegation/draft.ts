@@ -7,13 +7,13 @@ import { type DraftOf, draftsOf } from '../family/drafts.ts';
 import type { Family } from '../family/family.ts';
 import {
   builtInDelegationMachine,
+  cacheKeysOfTask,
   type DelegationMachineKind,
-  delegationLeftOutOf,
-  needsOfTask,
+  parseDelegationOmission,
   type Task,
 } from './machines.ts';
 import { DELEGATION_MUTATIONS, type DelegationMutation } from './mutations.ts';
-import { BY_DELEGATOR, BY_ORGANIZATION, WRITE_OFFS, withCause } from './observable.ts';
+import { ALLOWED_FOR_DELEGATOR, ALLOWED_FOR_ORGANIZATION, WRITE_OFFS, withCause } from './observable.ts';
 import { DELEGATION_RULES } from './rules.ts';
 
 export type DelegationDraft = DraftOf<typeof DELEGATION_RULES, DelegationMutation, DelegationMachineKind>;
@@ -31,14 +31,14 @@ export const GATE_FAMILY: Family<DelegationDraft, Task> = {
      */
     printed: { releaseNeeds: 'evidence, if gated', terminalStatus: 'overwritten' },
     /** Finds the handler, branch or output that a name with `+omit=…` leaves out. */
-    leftOut: delegationLeftOutOf,
+    leftOut: parseDelegationOmission,
   }),
   parties: {
     delegator: {
       sendsTo: 'organization',
       hasTimers: true,
       /** What the machine may report in the trace. */
-      observable: BY_DELEGATOR,
+      observable: ALLOWED_FOR_DELEGATOR,
       /** Events that stand for a fact about the outside, so that the other machine may not fake them by a message. */
       outsideEvents: [...WRITE_OFFS, 'IDENTITY.revoked', 'RESTART'],
       /** Adds to the trace why an edited delegator has freed the budget. */
@@ -49,12 +49,12 @@ export const GATE_FAMILY: Family<DelegationDraft, Task> = {
       hasTimers: true,
       /** The engine adds this field to a request on its way here, to say whether the reversal is possible. */
       addedByEngine: ['act'],
-      observable: BY_ORGANIZATION,
+      observable: ALLOWED_FOR_ORGANIZATION,
       outsideEvents: ['APPROVAL', 'DELEGATES.reverse', 'RESTART'],
     },
   },
   /** The machine that the rules give, before a draft file edits it. */
-  given: (draft, task, machine) => builtInDelegationMachine(draft, task, machine as DelegationMachineKind),
+  uneditedMachineOf: (draft, task, machine) => builtInDelegationMachine(draft, task, machine as DelegationMachineKind),
   /** The key under which the machines for a task are cached. */
-  needs: needsOfTask,
+  cacheKeysOf: cacheKeysOfTask,
 };

@@ -5,27 +5,27 @@
  */
 import { editedTablesOf, type FamilyDraft } from '../family/family.ts';
 import type { Parsed } from '../input.ts';
-import type { RoleSource } from '../machine/closed-machine.ts';
-import { type LeftOut, readLeftOut, withoutPiece } from '../machine/omissions.ts';
+import type { ChartOrTable } from '../machine/complete-table.ts';
+import { machineWithOmission, type OmissionInChart, parseOmissionName } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import type { TaskEffectCounts } from './calls.ts';
 import { delegatorMachine } from './delegator-variants.ts';
 import { organizationMachine } from './organization.ts';
 import type { DelegationRules } from './rules.ts';
-import type { Applicability, Offer } from './vocabulary.ts';
+import type { GateApplicability, OrganizationCapabilities } from './vocabulary.ts';
 
 export const DELEGATION_MACHINES = ['delegator', 'organization'] as const;
 export type DelegationMachineKind = (typeof DELEGATION_MACHINES)[number];
 
 /** What the machines need to know of a task. */
-export interface Task extends Applicability, Offer {
+export interface Task extends GateApplicability, OrganizationCapabilities {
   readonly effects: TaskEffectCounts;
 }
 
 /** The part of a draft that decides its machines. `written` is set if the draft comes from a file. */
 interface WithDelegationMachines extends Pick<FamilyDraft, 'written'> {
   readonly rules: DelegationRules;
-  readonly omission?: LeftOut<DelegationMachineKind>;
+  readonly omission?: OmissionInChart<DelegationMachineKind>;
 }
 
 /** How many machines are cached. */
@@ -33,8 +33,12 @@ const MAX_CACHED = 32;
 const cache = new Map<string, RoleMachine>();
 
 /** Equal rules and tasks get the same machine, so that all searches share the reactions that were computed. */
-export function builtForDelegation(rules: DelegationRules, task: Task, kind: DelegationMachineKind): RoleMachine {
-  const key = JSON.stringify([kind, rules, needsOfTask(task)]);
+export function delegationMachineFromRules(
+  rules: DelegationRules,
+  task: Task,
+  kind: DelegationMachineKind,
+): RoleMachine {
+  const key = JSON.stringify([kind, rules, cacheKeysOfTask(task)]);
   const machine =
     cache.get(key) ??
     (kind === 'delegator' ? delegatorMachine(rules, task) : organizationMachine(rules, task.effects, task));
@@ -48,15 +52,17 @@ export function builtInDelegationMachine(
   task: Task,
   kind: DelegationMachineKind,
 ): RoleMachine {
-  const built = builtForDelegation(rules, task, kind);
-  return omission?.chart === kind ? { ...built, machine: withoutPiece(built.machine, omission.omission) } : built;
+  const built = delegationMachineFromRules(rules, task, kind);
+  return omission?.chart === kind
+    ? { ...built, machine: machineWithOmission(built.machine, omission.omission) }
+    : built;
 }
 
 /**
  * A cache key with all of a task that its machines depend on. It is a list because sagas, which share the cache of a
  * draft file's tables, have one such text for each step.
  */
-export const needsOfTask = (task: Task): readonly string[] => {
+export const cacheKeysOfTask = (task: Task): readonly string[] => {
   const { taskClass, hasSharedCoordinator, hasCancelAndCompensate, effects } = task;
   const { own, approved, byDelegates } = effects;
   return [JSON.stringify([taskClass, hasSharedCoordinator, hasCancelAndCompensate, own, approved, byDelegates])];
@@ -66,8 +72,8 @@ export function delegationMachineOf(
   draft: WithDelegationMachines,
   task: Task,
   kind: DelegationMachineKind,
-): RoleSource {
-  return editedTablesOf(draft, needsOfTask(task)).machines[kind] ?? builtInDelegationMachine(draft, task, kind);
+): ChartOrTable {
+  return editedTablesOf(draft, cacheKeysOfTask(task)).machines[kind] ?? builtInDelegationMachine(draft, task, kind);
 }
 
 /** A task for callers that need only the shape of the charts. That is the same for all tasks. */
@@ -79,5 +85,8 @@ export const ANY_TASK: Task = {
 };
 
 /** Looks up the name of an omission in the charts that the rules give. */
-export const delegationLeftOutOf = (rules: DelegationRules, name: string): Parsed<LeftOut<DelegationMachineKind>> =>
-  readLeftOut(DELEGATION_MACHINES, (kind) => builtForDelegation(rules, ANY_TASK, kind).machine, name);
+export const parseDelegationOmission = (
+  rules: DelegationRules,
+  name: string,
+): Parsed<OmissionInChart<DelegationMachineKind>> =>
+  parseOmissionName(DELEGATION_MACHINES, (kind) => delegationMachineFromRules(rules, ANY_TASK, kind).machine, name);

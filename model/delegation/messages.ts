@@ -1,7 +1,7 @@
 /** The messages between the two sides of a delegation. The network may lose, repeat and reorder them. */
 import { send as sendMessage } from '../machine/setup.ts';
 import type { CompositeMessage } from '../outputs.ts';
-import type { TerminalStatus, Testimony } from './vocabulary.ts';
+import type { StatedOutcome, TerminalStatus } from './vocabulary.ts';
 
 export type DelegationMessage =
   /** `message/send`: the task is created. */
@@ -23,7 +23,7 @@ export type DelegationMessage =
   | {
       readonly type: 'EVIDENCE';
       readonly evidence: 'acknowledgement' | 'declaration';
-      readonly says: Testimony;
+      readonly says: StatedOutcome;
     };
 
 /** The cast is safe, because machines pass messages on without reading them; only the engine knows their type. */

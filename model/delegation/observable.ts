@@ -8,7 +8,7 @@
  *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `causedByInjectedEvent`
  *   accepts only the named events, and only if they come from the engine.
  */
-import { type Cause, injected, type Observable } from '../machine/attested.ts';
+import { type AllowedObservations, type CauseOfStep, causedByInjectedEvent } from '../machine/allowed-observations.ts';
 import { eventKey } from '../machine/setup.ts';
 import type { ObservationBody } from '../observation.ts';
 import type { Output } from '../outputs.ts';
@@ -17,15 +17,15 @@ import { evidenceIn } from './delegator-guards.ts';
 import { OPEN_OBLIGATIONS, RESEND_TIMER_NAMES } from './vocabulary.ts';
 
 export const WRITE_OFFS = ['WRITE_OFF', 'WRITE_OFF.unasked'] as const;
-const isWriteOff = injected(...WRITE_OFFS);
+const isWriteOff = causedByInjectedEvent(...WRITE_OFFS);
 
 /** Whether the event tells the delegator that the task has this status. */
-function bringsStatus({ event, isAddedMessage }: Cause, status: string): boolean {
+function bringsStatus({ event, isAddedMessage }: CauseOfStep, status: string): boolean {
   if (event.type === 'CANCELED_AND_COMPENSATED') return status === 'canceled';
   return isAddedMessage || (event.type === 'STATUS' && event.status === status);
 }
 
-export const BY_DELEGATOR: Observable = {
+export const ALLOWED_FOR_DELEGATOR: AllowedObservations = {
   acts: [
     'cancel.sent',
     'compensation.requested',
@@ -37,8 +37,8 @@ export const BY_DELEGATOR: Observable = {
   ],
   facts: {
     'writeoff.decided': isWriteOff,
-    'identity.revoked': injected('IDENTITY.revoked'),
-    restarted: injected('RESTART'),
+    'identity.revoked': causedByInjectedEvent('IDENTITY.revoked'),
+    restarted: causedByInjectedEvent('RESTART'),
     'cancel.refused': ({ event, isAddedMessage }) => isAddedMessage || event.type === 'NOT_CANCELABLE',
     'status.received': (cause, { status }) => bringsStatus(cause, status),
     'late.success': (cause) => bringsStatus(cause, 'completed'),
@@ -49,14 +49,14 @@ export const BY_DELEGATOR: Observable = {
   },
 };
 
-export const BY_ORGANIZATION: Observable = {
+export const ALLOWED_FOR_ORGANIZATION: AllowedObservations = {
   acts: ['task.created', 'task.forgotten', 'task.status', 'cancel.refused', 'evidence.sent', 'run.repeated'],
   facts: {
-    restarted: injected('RESTART'),
+    restarted: causedByInjectedEvent('RESTART'),
     /** The organization knows by itself that an approval has expired. */
     'approval.received': ({ event }, { flaw }) =>
       event.type === 'APPROVAL' && (flaw === event.flaw || flaw === 'expired'),
-    'delegates.answered': injected('DELEGATES.reverse'),
+    'delegates.answered': causedByInjectedEvent('DELEGATES.reverse'),
     'effect.reversed': ({ event }, { by }) => by !== 'delegates' || event.type === 'DELEGATES.reverse',
   },
 };
@@ -74,7 +74,7 @@ const observationOf = (observation: ObservationBody): Output => ({ type: 'observ
  * timeout alone frees the
  * budget, needs this: a trace has no marks between steps, so it would blame an earlier timer, or miss the present one.
  */
-export function withCause(cause: Cause, outputs: readonly Output[]): readonly Output[] {
+export function withCause(cause: CauseOfStep, outputs: readonly Output[]): readonly Output[] {
   const end = outputs.findIndex((output) => output.type === 'observe' && endsTheHold(output.observation));
   if (end < 0) return outputs;
   const observedBefore = outputs
@@ -92,7 +92,7 @@ export function withCause(cause: Cause, outputs: readonly Output[]): readonly Ou
       observationOf({ type: 'stepped', step: 'timer', text: `acts on its timer ${timer}` }),
     );
   }
-  const hasReportedCause = observedBefore.some((type) => type === 'cancel.sent' || type in BY_DELEGATOR.facts);
+  const hasReportedCause = observedBefore.some((type) => type === 'cancel.sent' || type in ALLOWED_FOR_DELEGATOR.facts);
   if (hasReportedCause) return outputs;
   if (isWriteOff(cause)) return [observationOf({ type: 'writeoff.decided' }), ...outputs];
   return [observationOf({ type: 'stepped', step: 'message', text: `hears ${eventKey(cause.event)}` }), ...outputs];

@@ -9,21 +9,26 @@
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../machine/setup.ts';
 import {
+  afterCallTakesEffect,
+  afterDelegateCallTakesEffect,
   callsAfterRecordLoss,
-  callsFor,
+  callsAtTaskStart,
   canceledAndCompensated,
   hasEffects,
-  landed,
-  landedAtDelegates,
   rolledBackByCoordinator,
   type TaskEffectCounts,
 } from './calls.ts';
-import { answerTo, type CallCounters, mustAskDelegates, NO_CALLS } from './compensation.ts';
+import { answerToCompensationRequest, type CallCounters, mustAskDelegates, NO_CALLS } from './compensation.ts';
 import { reversedByDelegates } from './delegates.ts';
 import { send } from './messages.ts';
 import { ORGANIZATION_ALPHABET, type OrganizationEvent } from './organization-events.ts';
 import type { DelegationRules } from './rules.ts';
-import { type ApprovalFlaw, type Offer, TERMINAL_STATUSES, type TerminalStatus } from './vocabulary.ts';
+import {
+  type ApprovalFlaw,
+  type OrganizationCapabilities,
+  TERMINAL_STATUSES,
+  type TerminalStatus,
+} from './vocabulary.ts';
 
 /** Records the terminal status, and tells the delegator. */
 const ends = (status: TerminalStatus) =>
@@ -55,7 +60,7 @@ const isAccepted = (rules: DelegationRules, flaw: ApprovalFlaw | undefined): boo
  * Three bugs make the organization do its work again: a second task, a repeated run, and a lost record. Each sets
  * `isDoubled`, and none happens once that is set, which keeps the counters, and so the machine, finite.
  */
-function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
+function guards(rules: DelegationRules, { hasSharedCoordinator }: OrganizationCapabilities) {
   const isApproved = ({ event }: GuardArgs) => event.type === 'APPROVAL' && isAccepted(rules, event.flaw);
   return {
     'it makes another task': ({ context }: GuardArgs) =>
@@ -77,7 +82,7 @@ function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
     'something has landed, and its status may be overwritten': ({ context }: GuardArgs) =>
       hasEffects(context) && rules.ownStatus === 'overwritten',
     'it has an answer': ({ context, event }: GuardArgs) =>
-      event.type === 'COMPENSATE' && answerTo(rules, context, event) !== undefined,
+      event.type === 'COMPENSATE' && answerToCompensationRequest(rules, context, event) !== undefined,
     'its delegates have to answer first': ({ context }: GuardArgs) => mustAskDelegates(rules, context),
     'its delegates can answer': ({ context: { delegates }, event }: GuardArgs) =>
       event.type === 'DELEGATES.reverse' &&
@@ -101,12 +106,16 @@ function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
  * `effects` counts the tool calls that the task will make, and `offer` says whether a shared coordinator rolls them
  * back.
  */
-export function organizationMachine(rules: DelegationRules, effects: TaskEffectCounts, offer: Offer): RoleMachine {
+export function organizationMachine(
+  rules: DelegationRules,
+  effects: TaskEffectCounts,
+  offer: OrganizationCapabilities,
+): RoleMachine {
   const machine = setup({
     types: { context: {} as CallCounters, events: {} as OrganizationEvent },
     actions: {
       ...OUTPUT_ACTIONS,
-      'make the calls': assign(({ context }) => callsFor(effects, context)),
+      'make the calls': assign(({ context }) => callsAtTaskStart(effects, context)),
       'make another call': assign(({ context }) => ({ unseen: context.unseen + 1, isDoubled: true })),
       'make its calls again': assign(({ context }) => ({
         flying: context.flying + context.standing,
@@ -117,10 +126,10 @@ export function organizationMachine(rules: DelegationRules, effects: TaskEffectC
         flying: context.flying + 1,
       })),
       'drop the call that waits': assign(({ context }) => ({ waiting: context.waiting - 1 })),
-      'one has landed': assign(({ context }) => landed(context)),
+      'one has landed': assign(({ context }) => afterCallTakesEffect(context)),
       'one has ended': assign(({ context }) => ({ flying: context.flying - 1 })),
       'one is over unseen': assign(({ context }) => ({ unseen: context.unseen - 1 })),
-      'one of theirs has landed': assign(({ context }) => landedAtDelegates(context)),
+      'one of theirs has landed': assign(({ context }) => afterDelegateCallTakesEffect(context)),
       'one of theirs has ended': assign(({ context: { delegates } }) => ({
         delegates: { ...delegates, flying: delegates.flying - 1 },
       })),
@@ -167,7 +176,7 @@ export function organizationMachine(rules: DelegationRules, effects: TaskEffectC
       }),
       'answer about compensation': enqueueActions(({ context, event, enqueue }) => {
         if (event.type !== 'COMPENSATE') return;
-        const answer = answerTo(rules, context, event);
+        const answer = answerToCompensationRequest(rules, context, event);
         if (answer === undefined) return;
         const { says, reversed, repeat, after } = answer;
         const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';

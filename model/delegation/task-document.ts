@@ -4,7 +4,7 @@
  * `has_shared_coordinator`).
  */
 import * as z from 'zod';
-import { bySchema, readDocument } from '../files/document.ts';
+import { readDocument, readerFromSchema } from '../files/document.ts';
 import { LIMITS, type Parsed } from '../input.ts';
 
 const idSchema = z.string().min(1).max(LIMITS.idLength);
@@ -63,5 +63,10 @@ export type TaskDocument = z.infer<typeof taskSchema>;
 
 export function readTaskDocument(bytes: Uint8Array): Parsed<TaskDocument> {
   // `kind` matches the end of the field `format`, and `namesLines` adds the line in the file to each problem.
-  return readDocument(bytes, { name: 'delegated task', kind: /^task$/, read: bySchema(taskSchema), namesLines: true });
+  return readDocument(bytes, {
+    name: 'delegated task',
+    kind: /^task$/,
+    read: readerFromSchema(taskSchema),
+    namesLines: true,
+  });
 }

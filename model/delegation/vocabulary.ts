@@ -29,15 +29,15 @@ export const OPEN_OBLIGATIONS: readonly ObligationState[] = [
  * What evidence says: everything was reversed; a part was; the organization refused to reverse; there was nothing to
  * reverse; or nothing so far, for a task that is still running.
  */
-export const TESTIMONIES = ['reversed', 'partial', 'refused', 'nothing', 'nothing yet'] as const;
-export type Testimony = (typeof TESTIMONIES)[number];
+export const STATED_OUTCOMES = ['reversed', 'partial', 'refused', 'nothing', 'nothing yet'] as const;
+export type StatedOutcome = (typeof STATED_OUTCOMES)[number];
 
 /**
  * Why evidence does not count (AMB-G02): it has no valid signature, another organization has signed it, or it is about
  * another task, another cancel request or another idempotency key.
  */
-export const FLAWS = ['unsigned', 'other organization', 'other task', 'other cancel', 'other key'] as const;
-export type Flaw = (typeof FLAWS)[number];
+export const EVIDENCE_FLAWS = ['unsigned', 'other organization', 'other task', 'other cancel', 'other key'] as const;
+export type EvidenceFlaw = (typeof EVIDENCE_FLAWS)[number];
 
 /** Why an approval does not cover the call that asks for it (SAGA-40, SAGA-63). */
 export const APPROVAL_FLAWS = ['of another call', 'of other arguments', 'declined'] as const;
@@ -48,20 +48,20 @@ export const EFFECT_CAPABLE_CLASSES: readonly string[] = ['procurement', 'paymen
 export const READ_ONLY_CLASS = 'read_only';
 
 /** The facts about a task that decide whether the gate applies to it (GATE-10..14). */
-export interface Applicability {
+export interface GateApplicability {
   readonly taskClass: string;
   readonly hasSharedCoordinator: boolean;
 }
 
 /** What the organization offers besides the task itself. */
-export interface Offer {
+export interface OrganizationCapabilities {
   readonly hasSharedCoordinator: boolean;
   /** GATE-14: one call that cancels, reverses, and returns the receipt. */
   readonly hasCancelAndCompensate: boolean;
 }
 
 /** GATE-02, 14: revoking such a task leaves no effects, so no evidence may be demanded. */
-export const isProvenInapplicable = ({ taskClass, hasSharedCoordinator }: Applicability): boolean =>
+export const cancelLeavesNoEffects = ({ taskClass, hasSharedCoordinator }: GateApplicability): boolean =>
   taskClass === READ_ONLY_CLASS || hasSharedCoordinator;
 
 /** Timers that only repeat a request. All others of the delegator end the time that the organization had. */

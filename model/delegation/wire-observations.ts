@@ -7,15 +7,15 @@
  * signed answer. "Oracle" marks what the harness knows to be true, whatever the tested program says.
  */
 import * as z from 'zod';
-import { kind } from '../observation-envelope.ts';
-import { FLAWS, TESTIMONIES } from './vocabulary.ts';
+import { traceLineSchema } from '../observation-envelope.ts';
+import { EVIDENCE_FLAWS, STATED_OUTCOMES } from './vocabulary.ts';
 
 export const TESTED_SIDES = ['delegator', 'agent'] as const;
 export type TestedSide = (typeof TESTED_SIDES)[number];
 
 /** Why a statement does not count: the flaws that the model knows, and four that exist only on the wire. */
 export const STATEMENT_FLAWS = [
-  ...FLAWS,
+  ...EVIDENCE_FLAWS,
   'malformed', // The statement does not fit the extension's format.
   'not quiet', // It does not say that the task has stopped making calls.
   'too early', // It came while the task was still running.
@@ -36,10 +36,10 @@ export const statedEffectsSchema = z
   .max(1000);
 
 export const WIRE_OBSERVATIONS = [
-  kind('cancel.received', 'A cancel reaches the agent; `key`: the idempotency key in it.', {
+  traceLineSchema('cancel.received', 'A cancel reaches the agent; `key`: the idempotency key in it.', {
     key: z.int().min(1).optional(),
   }),
-  kind(
+  traceLineSchema(
     'call.answered',
     'What the delegator gets for a call. `none`: no usable answer; `error`: one of the three errors of the extension; `new task`: the agent took a question for work. `says` and `flaw` describe a statement in the answer. `stranger`: the caller cannot see the task.',
     {
@@ -51,12 +51,12 @@ export const WIRE_OBSERVATIONS = [
       call: z.enum(['order', 'list', 'look', 'cancel', 'question', 'cancel of a new task']),
       outcome: z.enum(['answer', 'none', 'not found', 'error', 'new task']),
       detail,
-      says: z.enum(TESTIMONIES).optional(),
+      says: z.enum(STATED_OUTCOMES).optional(),
       flaw: z.enum(STATEMENT_FLAWS).optional(),
       stranger: flag,
     },
   ),
-  kind(
+  traceLineSchema(
     'card.sent',
     'The agent answers a request for its card. `counts`: whether a delegator must believe it; `perhaps` if that depends on which earlier cards it has kept. `alone`: the agent has no other task for which the card may have been fetched.',
     {
@@ -66,29 +66,41 @@ export const WIRE_OBSERVATIONS = [
       alone: flag,
     },
   ),
-  kind('evidence.confirmed', 'Oracle: a statement without a flaw was followed by a card that lists its key.', {
-    says: z.enum(TESTIMONIES),
-  }),
-  kind('budget.held', 'The budget hold begins again; `byRevocation`: as it must when a completed task is revoked.', {
-    byRevocation: flag,
-  }),
-  kind(
+  traceLineSchema(
+    'evidence.confirmed',
+    'Oracle: a statement without a flaw was followed by a card that lists its key.',
+    {
+      says: z.enum(STATED_OUTCOMES),
+    },
+  ),
+  traceLineSchema(
+    'budget.held',
+    'The budget hold begins again; `byRevocation`: as it must when a completed task is revoked.',
+    {
+      byRevocation: flag,
+    },
+  ),
+  traceLineSchema(
     'record.listed',
     'What the delegator lists about the task; without `obligation`, nothing. `lacksReferences`: it omits some of the receipt.',
     { obligation: z.enum(LISTED_OBLIGATIONS).optional(), lacksReferences: flag },
   ),
-  kind('delegator.idle', 'The delegator has done all that was due, and has no call open.', {}),
-  kind(
+  traceLineSchema('delegator.idle', 'The delegator has done all that was due, and has no call open.', {}),
+  traceLineSchema(
     // The tested program has not done in time what was due, although the harness did not hold it up.
     'wait.expired',
     'The tested side has had its whole time, and the other side has let it go on. `for`: what has not come.',
     { for: z.string().max(1024) },
   ),
-  kind('status.seen', 'The state of the task in an answer of the agent; `unknown` if it does not know the task.', {
-    state: z.string().max(256),
-    call: z.enum(['cancel', 'look']),
-  }),
-  kind(
+  traceLineSchema(
+    'status.seen',
+    'The state of the task in an answer of the agent; `unknown` if it does not know the task.',
+    {
+      state: z.string().max(256),
+      call: z.enum(['cancel', 'look']),
+    },
+  ),
+  traceLineSchema(
     'effects.seen',
     'Oracle: all that the task has done so far. `moment`: `calls over` once every call that began before the cancel has had time to end; `statement` as the first statement arrives; `settled` at least one call later.',
     {

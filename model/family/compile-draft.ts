@@ -8,10 +8,10 @@ import { runChartEdit } from '../composite/edited-charts.ts';
 import { namingMachineInErrors } from '../composite/edited-tables.ts';
 import type { InputProblem } from '../input.ts';
 import type { OutlinedTransition, Outlines } from '../machine/outline.ts';
-import { printedUnder } from '../machine/printed-handlers.ts';
-import { surplusNotes } from '../machine/redraws.ts';
+import { asPrintedUnderFileRules } from '../machine/printed-handlers.ts';
+import { surplusArgumentNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { aboutMachine, type ModelNote, withoutRepeats } from '../model-note.ts';
+import { type ModelNote, notesAboutMachine, withoutDuplicateNotes } from '../model-note.ts';
 import { type FamilyData, type FamilyDefinition, familyDraftOf, readFamilyDefinition } from './definition.ts';
 import { computeEditedTables } from './edited-tables.ts';
 import type { EditedTablesForAct, Family, FamilyDraft } from './family.ts';
@@ -70,9 +70,9 @@ function compileForAct(
     say(`@making the machine "${name}"`);
     // An edit must reach the branch that `finality draft show` prints for the file alone (`draftOfFile`), even if the
     // draft's name adds a mutation.
-    const asPrinted = printedUnder(() => family.given(draftOfFile, act, name), builtIn);
+    const asPrinted = asPrintedUnderFileRules(() => family.uneditedMachineOf(draftOfFile, act, name), builtIn);
     const edited = namingMachineInErrors(name, () => runChartEdit(name, edit, builtIn, draft.rules, asPrinted, say));
-    notes.push(...aboutMachine(name, edited.notes));
+    notes.push(...notesAboutMachine(name, edited.notes));
     // `written` lists every machine that the author's function has made.
     authorsMachines.push(edited.written);
     return edited.role.machine;
@@ -88,8 +88,8 @@ function compileForAct(
     unreachable,
   });
   // These warnings are about calls in the author's code that pass more arguments than the function takes.
-  notes.push(...surplusNotes(authorsMachines));
-  return { tables, outlines, notes: withoutRepeats(notes), unchecked };
+  notes.push(...surplusArgumentNotes(authorsMachines));
+  return { tables, outlines, notes: withoutDuplicateNotes(notes), unchecked };
 }
 
 function joinedOutlines(results: readonly CompiledForAct[]): Outlines {

@@ -7,11 +7,11 @@ import type { AnyStateMachine } from 'xstate';
 import type { DelegationRules, DelegationSwitches } from '../delegation/rules.ts';
 import type { GATE_STATE_NAMES } from '../delegation/state-names.ts';
 import { withoutVersion } from '../format-version.ts';
-import { type Complaint, type Parsed, parsed, problemsIn } from '../input.ts';
+import { type Complaint, type Parsed, parsed, problemsOfEachField } from '../input.ts';
 import type { EditableMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
-import { nearestText } from '../nearest-name.ts';
+import { type UnreachableEventsByMachine, unreachableEntryComplaint } from '../machine/unreachable.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import type { RuleTable } from '../rule.ts';
 import type { SagaRules, SagaSwitches } from '../saga/rules.ts';
 import type { SAGA_STATE_NAMES } from '../saga/state-names.ts';
@@ -30,7 +30,7 @@ interface DefinitionOf<Base extends string, Switches, Rules, States extends Stat
    */
   readonly timers?: Readonly<Record<string, number>>;
   /** The events whose handlers are never triggered on purpose, by machine. */
-  readonly unreachable?: Unreachable;
+  readonly unreachable?: UnreachableEventsByMachine;
   readonly machines?: {
     readonly [Name in keyof States]?: (
       given: EditableMachine<States[Name]>,
@@ -79,7 +79,10 @@ const FIELDS = [...FIELDS_OF_DOCUMENT, 'rules', 'timers', 'machines', 'unreachab
 const unknownName = (name: string, what: string, known: readonly string[]): Complaint =>
   known.includes(name)
     ? undefined
-    : { reason: `"${name}" is no ${what}; ${nearestText(name, known)}`, remedy: `use one of ${known.join(', ')}` };
+    : {
+        reason: `"${name}" is no ${what}; ${nearestNameAdvice(name, known)}`,
+        remedy: `use one of ${known.join(', ')}`,
+      };
 
 /** Checks the fields of a definition. `onlySwitches` is for a JSON or YAML document, which cannot hold code. */
 export function readFamilyDefinition(family: Family, file: unknown, onlySwitches = false): Parsed<FamilyDefinition> {
@@ -89,12 +92,12 @@ export function readFamilyDefinition(family: Family, file: unknown, onlySwitches
   const value = Object(content.value) as Readonly<Record<string, unknown>>;
   const fields = onlySwitches ? FIELDS_OF_DOCUMENT : FIELDS;
   const problems = [
-    ...problemsIn(value, [], (name) => unknownName(name, `field of this draft of ${of}`, fields)),
+    ...problemsOfEachField(value, [], (name) => unknownName(name, `field of this draft of ${of}`, fields)),
     ...warningFieldProblems(value),
-    ...problemsIn(value.switches, ['switches'], (name, reading) => switchComplaint(rules, name, reading)),
-    ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(rules, name, reading)),
-    ...problemsIn(value.unreachable, ['unreachable'], markComplaint),
-    ...problemsIn(value.timers, ['timers'], (_, ms) =>
+    ...problemsOfEachField(value.switches, ['switches'], (name, reading) => switchComplaint(rules, name, reading)),
+    ...problemsOfEachField(value.rules, ['rules'], (name, reading) => ruleComplaint(rules, name, reading)),
+    ...problemsOfEachField(value.unreachable, ['unreachable'], unreachableEntryComplaint),
+    ...problemsOfEachField(value.timers, ['timers'], (_, ms) =>
       typeof ms === 'number' && Number.isInteger(ms) && ms >= 1 && ms <= LONGEST_TIMER
         ? undefined
         : {
@@ -102,7 +105,7 @@ export function readFamilyDefinition(family: Family, file: unknown, onlySwitches
             remedy: "scale it to the model's time, in which a message takes 10 ms and a person a few seconds",
           },
     ),
-    ...problemsIn(
+    ...problemsOfEachField(
       value.machines,
       ['machines'],
       (name, change) =>

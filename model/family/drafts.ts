@@ -3,10 +3,10 @@
  * `gate-reference+durable=false+M-62`. Each of the two calls `draftsOf` with its rule table and its mutations. A draft
  * is plain data: its switches, at most one mutation, and the values of the rules that follow from those.
  */
-import { readParts, withOmission } from '../draft-name.ts';
+import { parseDraftNameParts, withOmission } from '../draft-name.ts';
 import { type Parsed, parsed, refused } from '../input.ts';
-import { type LeftOut, OMIT } from '../machine/omissions.ts';
-import { type RuleTable, type SwitchesOf, type ValuesOf, valuesUnder } from '../rule.ts';
+import { OMIT_PREFIX, type OmissionInChart } from '../machine/omissions.ts';
+import { type RuleTable, ruleValuesUnderSwitches, type SwitchesOf, type ValuesOf } from '../rule.ts';
 import type { FamilyDraft } from './family.ts';
 
 interface RuleMutation<Table extends RuleTable> {
@@ -22,7 +22,7 @@ export interface DraftOf<Table extends RuleTable, Mutation, Chart extends string
   readonly rules: ValuesOf<Table>;
   readonly mutation?: Mutation;
   /** The handler, branch or output that is left out of a chart. A draft has this or a mutation, never both. */
-  readonly omission?: LeftOut<Chart>;
+  readonly omission?: OmissionInChart<Chart>;
 }
 
 interface Sources<Table extends RuleTable, Mutation, Chart extends string> {
@@ -35,7 +35,7 @@ interface Sources<Table extends RuleTable, Mutation, Chart extends string> {
   /** The values that the draft `published` gives to rules without a switch, because the source prints them so. */
   readonly printed?: Partial<ValuesOf<Table>>;
   /** Finds the handler, branch or output that `+omit=name` leaves out of a chart. Absent if the family's drafts cannot omit any. */
-  readonly leftOut?: (rules: ValuesOf<Table>, name: string) => Parsed<LeftOut<Chart>>;
+  readonly leftOut?: (rules: ValuesOf<Table>, name: string) => Parsed<OmissionInChart<Chart>>;
 }
 
 export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<Table>, Chart extends string = never>(
@@ -57,7 +57,7 @@ export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<
       (chosen[name] ?? ofBase[name]) === ofBase[name] ? [] : `${name}=${chosen[name]}`,
     );
     const switches = { ...ofBase, ...chosen, ...mutation?.setting } as SwitchesOf<Table>;
-    const rules = valuesUnder(table, switches, {
+    const rules = ruleValuesUnderSwitches(table, switches, {
       ...(base === published ? printed : {}),
       ...mutation?.change,
     } as Partial<ValuesOf<Table>>);
@@ -86,14 +86,14 @@ export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<
         `"${base}" is no draft of ${of}`,
         `start with "${reference}" or "${published}", or name a file`,
       );
-    const read = readParts(parts, { valuesOf, mutationOf });
+    const read = parseDraftNameParts(parts, { valuesOf, mutationOf });
     if (!read.ok) return read;
     const { switches: chosen, mutation, omitted } = read.value;
     const draft = build(base, chosen, mutation);
     if (omitted === undefined) return parsed(draft);
     if (leftOut !== undefined) return withOmission(draft, leftOut(draft.rules, omitted));
     return refused(
-      `${OMIT}${omitted}`,
+      `${OMIT_PREFIX}${omitted}`,
       `no piece can be left out of the charts of ${of}`,
       'change the chart in a draft file',
     );

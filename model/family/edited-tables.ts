@@ -11,19 +11,19 @@ import type { AnyStateMachine } from 'xstate';
 import { namingMachineInErrors } from '../composite/edited-tables.ts';
 import { outputsIn } from '../composite/generic-part.ts';
 import { tagsOf } from '../composite/output-checks.ts';
-import { type Cause, causeOf, withoutUnattested } from '../machine/attested.ts';
+import { type CauseOfStep, causeOf, withoutDisallowedObservations } from '../machine/allowed-observations.ts';
 import { NameRefused } from '../machine/chart-names.ts';
-import { refuseHiddenState } from '../machine/chart-states.ts';
-import { type ClosedMachine, eventOfRow, stateOfRow } from '../machine/closed-machine.ts';
+import { refuseStateOutsideContext } from '../machine/chart-states.ts';
+import { type CompleteTable, eventOfRow, stateOfRow } from '../machine/complete-table.ts';
 import { checkHandlers } from '../machine/handler-checks.ts';
 import { type OutlinedTransition, outlineOf } from '../machine/outline.ts';
 import { eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
-import { refuseUnknownMark, type Unreachable } from '../machine/unreachable.ts';
-import { aboutMachine, type ModelNote } from '../model-note.ts';
-import { nearestText } from '../nearest-name.ts';
+import { refuseUnknownNameInUnreachable, type UnreachableEventsByMachine } from '../machine/unreachable.ts';
+import { type ModelNote, notesAboutMachine } from '../model-note.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import type { Output } from '../outputs.ts';
-import { prunedChart } from '../plain/pruned.ts';
+import { chartWithoutUnreachableParts } from '../plain/pruned.ts';
 import type { EditedTablesForAct, Family, FamilyDraft, MachineConnections } from './family.ts';
 import { isTimerEvent, timersOf, type WiredMachine, Wiring } from './wiring.ts';
 
@@ -40,7 +40,7 @@ export interface FileEdits {
   /** Receives the transitions of an edited machine in words, for reports. */
   readonly noteOutline: (name: string, outline: readonly OutlinedTransition[]) => void;
   /** The events whose handlers the author means never to run, by machine. */
-  readonly unreachable: Unreachable | undefined;
+  readonly unreachable: UnreachableEventsByMachine | undefined;
 }
 
 /** It throws `MachineRefused` for a mistake of the author. */
@@ -51,12 +51,12 @@ export function computeEditedTables(
   file: FileEdits,
 ): EditedTablesForAct {
   const all = Object.keys(family.parties).map((name): WiredMachine => {
-    const builtIn = family.given(draft, act, name);
+    const builtIn = family.uneditedMachineOf(draft, act, name);
     const machine = file.chartOf(name, builtIn) ?? builtIn.machine;
     return { name, builtIn, role: builtIn.role, machine, alphabet: [...builtIn.alphabet] };
   });
   const edited = all.filter(({ machine, builtIn }) => machine !== builtIn.machine);
-  refuseUnknownMark(
+  refuseUnknownNameInUnreachable(
     file.unreachable,
     edited.map(({ name, machine }) => [name, machine] as const),
   );
@@ -64,14 +64,14 @@ export function computeEditedTables(
   const wiring = new Wiring(family, all);
   const tables = connectedTables(edited, wiring, file);
 
-  refuseHiddenState(edited.map((each) => [each, each.builtIn.machine]));
+  refuseStateOutsideContext(edited.map((each) => [each, each.builtIn.machine]));
   for (const each of edited) namingMachineInErrors(each.name, () => checkMachine(each, wiring, file));
   for (const each of edited) file.noteOutline(each.name, outlineOf(each, each.builtIn.machine));
 
   for (const each of edited)
-    tables[each.name] = withTrueObservations(tables[each.name] as ClosedMachine, each, family, wiring, file);
+    tables[each.name] = withTrueObservations(tables[each.name] as CompleteTable, each, family, wiring, file);
   refuseDurationsWithoutTimer(draft, all);
-  return { fits: family.needs(act), machines: tables, timers: wiring.timers, messages: wiring.messages };
+  return { fits: family.cacheKeysOf(act), machines: tables, timers: wiring.timers, messages: wiring.messages };
 }
 
 /**
@@ -82,19 +82,19 @@ function connectedTables(
   edited: readonly WiredMachine[],
   wiring: Wiring,
   { say }: FileEdits,
-): Record<string, ClosedMachine> {
+): Record<string, CompleteTable> {
   // The charts also have the outputs of states that this act never reaches. The tables add those that actions compute.
   for (const each of edited) wiring.connect(each, outputsIn(each.machine));
-  const tables: Record<string, ClosedMachine> = {};
+  const tables: Record<string, CompleteTable> = {};
   let countBefore: number;
   do {
     countBefore = wiring.addedEventCount;
     for (const each of edited) {
       say(`@machine "${each.name}"`);
-      const table = new MachineTable(each).closed();
+      const table = new MachineTable(each).toCompleteTable();
       const allOutputs = table.rows.flatMap(([, , outputs]) => outputs);
       wiring.connect(each, allOutputs);
-      tables[each.name] = { ...table, alphabet: [...each.alphabet], definition: prunedChart(each) };
+      tables[each.name] = { ...table, alphabet: [...each.alphabet], definition: chartWithoutUnreachableParts(each) };
     }
   } while (wiring.addedEventCount > countBefore);
   return tables;
@@ -106,9 +106,10 @@ function checkMachine(edited: WiredMachine, wiring: Wiring, { note, noteUnchecke
   wiring.refuseUnstartedTimers(edited);
   const knownTags = tagsOf(builtIn);
   const tag = tagsOf(edited).find((each) => !knownTags.includes(each));
-  if (tag !== undefined) throw new NameRefused(tag, `nothing reads the tag "${tag}"`, nearestText(tag, knownTags));
+  if (tag !== undefined)
+    throw new NameRefused(tag, `nothing reads the tag "${tag}"`, nearestNameAdvice(tag, knownTags));
   const { notes, unchecked } = checkHandlers(edited, builtIn.machine, { name, unreachable });
-  note(aboutMachine(name, notes));
+  note(notesAboutMachine(name, notes));
   for (const text of unchecked) noteUnchecked(text);
 }
 
@@ -117,29 +118,29 @@ function checkMachine(edited: WiredMachine, wiring: Wiring, { note, noteUnchecke
  * it adds an observation of a row's event wherever the trace would not otherwise show why the step has happened.
  */
 function withTrueObservations(
-  table: ClosedMachine,
+  table: CompleteTable,
   { name, builtIn, alphabet }: WiredMachine,
   { parties }: Family,
   { orders }: Wiring,
   { note }: FileEdits,
-): ClosedMachine {
+): CompleteTable {
   const party = parties[name] as MachineConnections;
   const getsOrders = Object.values(parties).some(({ tells }) => tells === name);
   const causes = alphabet.map((event) => causeOf(event, builtIn.alphabet, getsOrders && orders.has(event.type)));
-  const { table: truthful, notes } = withoutUnattested(table, party.observable, causes);
-  note(aboutMachine(name, notes));
+  const { table: truthful, notes } = withoutDisallowedObservations(table, party.observable, causes);
+  note(notesAboutMachine(name, notes));
   return { ...truthful, rows: rowsWithCauses(truthful, builtIn, causes, party) };
 }
 
 /** A row in words, without the variables of its states, so that a draft with a new variable still has the rows of the built-in machine. */
-function rowText(table: ClosedMachine, [row, next, outputs]: ClosedMachine['rows'][number]): string {
+function rowText(table: CompleteTable, [row, next, outputs]: CompleteTable['rows'][number]): string {
   const chartStateOf = (state: number): unknown => JSON.parse(table.states[state]?.key ?? '[]')[0];
   const event = table.alphabet[eventOfRow(table, row)];
   return JSON.stringify([chartStateOf(stateOfRow(table, row)), event, chartStateOf(next), outputs]);
 }
 
 /** Makes an observation for an edited transition that has none, so that the trace shows its step. */
-function stepOfEdit({ event }: Cause, outputs: readonly Output[]): Output {
+function stepOfEdit({ event }: CauseOfStep, outputs: readonly Output[]): Output {
   const sent = outputs.flatMap((output) => (output.type === 'send' ? [`, and sends ${output.message.type}`] : []));
   const [step, what] = isTimerEvent(event.type)
     ? (['timer', `acts on its timer ${event.type.replace('TIMER.', '')}`] as const)
@@ -149,17 +150,17 @@ function stepOfEdit({ event }: Cause, outputs: readonly Output[]): Output {
 
 /** `causes` has one entry for each event of the alphabet, which begins with the built-in events. */
 function rowsWithCauses(
-  table: ClosedMachine,
+  table: CompleteTable,
   builtIn: RoleMachine,
-  causes: readonly Cause[],
+  causes: readonly CauseOfStep[],
   { withCause }: MachineConnections,
-): ClosedMachine['rows'] {
-  const original = new MachineTable(builtIn).closed();
+): CompleteTable['rows'] {
+  const original = new MachineTable(builtIn).toCompleteTable();
   const builtInRows = new Set(original.rows.map((each) => rowText(original, each)));
   return table.rows.map((entry) => {
     const [row, next, outputs] = entry;
     const eventNumber = eventOfRow(table, row);
-    const cause = causes[eventNumber] as Cause;
+    const cause = causes[eventNumber] as CauseOfStep;
     const { event } = cause;
     const isAddedMessageOrOrder = eventNumber >= builtIn.alphabet.length && !isTimerEvent(event.type);
     if (!isAddedMessageOrOrder) {
@@ -178,5 +179,5 @@ function refuseDurationsWithoutTimer(draft: FamilyDraft, machines: readonly Wire
   const started = machines.flatMap(timersOf);
   const unknown = Object.keys(draft.written?.durations ?? {}).find((name) => !started.includes(name));
   if (unknown !== undefined)
-    throw new NameRefused(unknown, `no machine starts the timer "${unknown}"`, nearestText(unknown, started));
+    throw new NameRefused(unknown, `no machine starts the timer "${unknown}"`, nearestNameAdvice(unknown, started));
 }

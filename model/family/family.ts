@@ -4,8 +4,8 @@
  */
 
 import type { Parsed } from '../input.ts';
-import type { Cause, Observable } from '../machine/attested.ts';
-import type { ClosedMachine } from '../machine/closed-machine.ts';
+import type { AllowedObservations, CauseOfStep } from '../machine/allowed-observations.ts';
+import type { CompleteTable } from '../machine/complete-table.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import type { Output } from '../outputs.ts';
 import type { RuleTable } from '../rule.ts';
@@ -15,7 +15,7 @@ export interface EditedTablesForAct {
   /** The cache keys of that act (`Family.cacheKeysOf`). The tables also serve any other act whose keys are all in this list. */
   readonly fits: readonly string[];
   /** The table of each edited machine, by the machine's name. */
-  readonly machines: Readonly<Partial<Record<string, ClosedMachine>>>;
+  readonly machines: Readonly<Partial<Record<string, CompleteTable>>>;
   /** The timers that the file adds, each with the name of its machine. */
   readonly timers: readonly { readonly name: string; readonly of: string }[];
   /** The types of the messages that the file adds. */
@@ -63,14 +63,14 @@ export interface MachineConnections {
    */
   readonly addedByEngine?: readonly string[];
   /** The observations that the machine may write to the trace. */
-  readonly observable: Observable;
+  readonly observable: AllowedObservations;
   /**
    * The machine's events that stand for something outside all machines, such as a person's decision. Another machine
    * may send such an event only if it gets that event itself.
    */
   readonly outsideEvents: readonly string[];
   /** Adds an observation of a step's cause, such as its timer, where a check needs one and an edit may have none. */
-  readonly withCause?: (cause: Cause, outputs: readonly Output[]) => readonly Output[];
+  readonly withCause?: (cause: CauseOfStep, outputs: readonly Output[]) => readonly Output[];
 }
 
 /** A planted bug: `change` gives some rules wrong values, which violates these `clauses` of the source. */
@@ -97,12 +97,12 @@ export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> 
   parse(name: string): Parsed<Draft>;
   withoutMutation(draft: Draft): Draft;
   /** The built-in machine under the draft's rules, before a draft file edits it. */
-  given(draft: Draft, act: Act, machine: string): RoleMachine;
+  uneditedMachineOf(draft: Draft, act: Act, machine: string): RoleMachine;
   /**
    * The facts about an act on which its machines depend, as strings that serve as a cache key. A saga has one for each
    * step, such as `["payment",true]` for a step that can be undone.
    */
-  needs(act: Act): readonly string[];
+  cacheKeysOf(act: Act): readonly string[];
 }
 
 const UNCHANGED: EditedTablesForAct = { fits: [], machines: {}, timers: [], messages: [] };

@@ -7,9 +7,9 @@
 import { namingMachineInErrors } from '../composite/edited-tables.ts';
 import { checkObservation } from '../composite/output-checks.ts';
 import { NameRefused } from '../machine/chart-names.ts';
-import { handledBy, handles } from '../machine/handlers.ts';
+import { eventsHandledBy, hasHandlerForEvent } from '../machine/handlers.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
-import { nearestText } from '../nearest-name.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import type { Output } from '../outputs.ts';
 import type { Family, MachineConnections } from './family.ts';
 
@@ -67,7 +67,11 @@ export class Wiring {
     const timers = timersOf(machine);
     const { timer } = this.stoppedOrResumed.find((use) => use.by === machine && !timers.includes(use.timer)) ?? {};
     if (timer !== undefined)
-      throw new NameRefused(timer, `it uses the timer "${timer}", which it never starts`, nearestText(timer, timers));
+      throw new NameRefused(
+        timer,
+        `it uses the timer "${timer}", which it never starts`,
+        nearestNameAdvice(timer, timers),
+      );
   }
 
   private connectOne(from: WiredMachine, output: Output): void {
@@ -124,7 +128,7 @@ export class Wiring {
       .map((event) => eventKey(event as EventObject));
     if (builtInKeys.includes(key)) return;
     if (builtInKeys.length > 0) {
-      const remedy = `${nearestText(key, builtInKeys)}; send anything else in a message of your own`;
+      const remedy = `${nearestNameAdvice(key, builtInKeys)}; send anything else in a message of your own`;
       throw new NameRefused(type, `it sends ${key}, which the ${to.name} does not know`, remedy);
     }
     this.addEvent(type, `it sends ${key}`, message, to);
@@ -139,15 +143,19 @@ export class Wiring {
     const steps = eventTypesOf(to.builtIn).flatMap(stepOf);
     const [step] = stepOf(order);
     if (step !== undefined && !steps.includes(step))
-      throw new NameRefused(order, `it tells "${order}", but there is no step "${step}"`, nearestText(step, steps));
+      throw new NameRefused(
+        order,
+        `it tells "${order}", but there is no step "${step}"`,
+        nearestNameAdvice(step, steps),
+      );
     this.addEvent(order, `it tells "${order}"`, { type: order }, to);
   }
 
   /** Adds an event to the receiver's alphabet. An error has `name` as the author wrote it, and begins with `what`. */
   private addEvent(name: string, what: string, event: EventObject, to: WiredMachine): void {
     if (to.alphabet.some((each) => eventKey(each) === eventKey(event))) return;
-    if (!handles(to.machine, event.type)) {
-      const remedy = `${nearestText(event.type, handledBy(to.machine))}; if it is new, add a handler for "${event.type}"`;
+    if (!hasHandlerForEvent(to.machine, event.type)) {
+      const remedy = `${nearestNameAdvice(event.type, eventsHandledBy(to.machine))}; if it is new, add a handler for "${event.type}"`;
       throw new NameRefused(name, `${what}, which no state of the ${to.name} handles`, remedy);
     }
     const addedSoFar = to.alphabet.slice(to.builtIn.alphabet.length);

@@ -6,8 +6,8 @@ import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type * as z from 'zod';
 import { type InputProblem, LIMITS, type Parsed, parsed, pathOf, refused } from '../input.ts';
 import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical-json.ts';
-import { problemsOf } from '../json/schema-problems.ts';
-import { parseJson, strictText } from '../json/strict-json.ts';
+import { problemsOfZodIssues } from '../json/schema-problems.ts';
+import { decodeStrictUtf8, parseJson } from '../json/strict-json.ts';
 import { utf8Of } from './encoding.ts';
 import { declaredKind, type ExpectedFormat, otherFormatProblem } from './other-formats.ts';
 import { noBreakSpaceProblem } from './pasted.ts';
@@ -29,13 +29,13 @@ export interface DocumentKind<T> extends ExpectedFormat, YamlOptions {
 }
 
 /** Makes a `read` function from a zod schema. */
-export const bySchema =
+export const readerFromSchema =
   <T>(schema: z.ZodType<T>) =>
   (value: JsonValue): Parsed<T> => {
     const result = schema.safeParse(value);
     return result.success
       ? parsed(result.data)
-      : { ok: false, problems: problemsOf(result.error.issues, value, schema) };
+      : { ok: false, problems: problemsOfZodIssues(result.error.issues, value, schema) };
   };
 
 /** Reads and checks a document, and never throws. If the file has another known format, the only problem says so. */
@@ -115,7 +115,7 @@ function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines, isForeign = fa
       `The text is not JSON, and YAML may have at most ${LIMITS.yamlBytes} bytes.`,
       'Save it as JSON.',
     );
-  const text = strictText(bytes);
+  const text = decodeStrictUtf8(bytes);
   const yaml = text.ok ? parseYaml(text.value.replace(/\r(?!\n)/g, '\n'), { isForeign }) : text;
   if (!yaml.ok) return yaml;
   const { value, lineOf } = yaml.value;

@@ -11,7 +11,7 @@ import { fenceProblem } from './pasted.ts';
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 const LONGEST_BOM_BYTES = 3;
 
-export function concatenated(pieces: readonly Uint8Array[]): Uint8Array {
+export function concatenatedBytes(pieces: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const piece of pieces) {
@@ -31,7 +31,7 @@ export class Utf8Transcoder {
   /** Returns the chunk as UTF-8. Input that is UTF-8 already is neither copied nor validated here. */
   write(chunk: Uint8Array, isLast = false): Parsed<Uint8Array> {
     if (this.head === undefined) return this.transcoded(chunk);
-    const bytes = this.head.length === 0 ? chunk : concatenated([this.head, chunk]);
+    const bytes = this.head.length === 0 ? chunk : concatenatedBytes([this.head, chunk]);
     if (bytes.length < LONGEST_BOM_BYTES && !isLast) {
       this.head = Uint8Array.from(bytes);
       return parsed(NO_BYTES);
@@ -83,14 +83,14 @@ export function utf8Of(file: Uint8Array, maxBytes: number): Parsed<Uint8Array> {
  * Decodes a file that is not JSON, such as a PEM key or a program. `legacyHookDecode` follows the BOM, and else assumes
  * UTF-8.
  */
-export function textOf(file: Uint8Array, maxBytes: number): Parsed<string> {
+export function decodeTextFile(file: Uint8Array, maxBytes: number): Parsed<string> {
   const bytes = unpacked(file, maxBytes);
   return bytes.ok ? parsed(legacyHookDecode(bytes.value)) : bytes;
 }
 
 /** Decodes the source code of a draft, a protocol or a system, and refuses it if it begins with a Markdown fence. */
 export function programTextOf(file: Uint8Array): Parsed<string> {
-  const text = textOf(file, LIMITS.draftBytes);
+  const text = decodeTextFile(file, LIMITS.draftBytes);
   const fence = text.ok ? fenceProblem(text.value) : undefined;
   return fence === undefined ? text : { ok: false, problems: [fence] };
 }

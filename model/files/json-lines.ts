@@ -8,7 +8,7 @@ import { createScanner, visit } from 'jsonc-parser';
 import { type InputProblem, LIMITS } from '../input.ts';
 import { isJsonObject, type JsonObject } from '../json/canonical-json.ts';
 import { type JsonLimits, parseJson, parseJsonText } from '../json/strict-json.ts';
-import { concatenated, Utf8Transcoder } from './encoding.ts';
+import { concatenatedBytes, Utf8Transcoder } from './encoding.ts';
 import { type ExpectedFormat, HEAD_BYTES, otherFormatProblem } from './other-formats.ts';
 
 /**
@@ -79,7 +79,7 @@ export class JsonLines {
       return;
     }
     const { buffer, byteOffset, length } = bytes.value;
-    if (this.head.length < HEAD_BYTES) this.head = concatenated([this.head, bytes.value.subarray(0, HEAD_BYTES)]);
+    if (this.head.length < HEAD_BYTES) this.head = concatenatedBytes([this.head, bytes.value.subarray(0, HEAD_BYTES)]);
     this.unread += Buffer.from(buffer, byteOffset, length).toString('latin1');
     for (let next = this.next(); next !== undefined; next = this.next()) yield next;
   }

@@ -5,7 +5,7 @@
 
 const LINE_BREAK = 0x0a;
 
-export type Split =
+export type SplitLine =
   | { readonly kind: 'line'; readonly bytes: Uint8Array }
   /** The line exceeds the limit and is skipped. `beginning` is the first piece of the line, for a message to quote. */
   | { readonly kind: 'too long'; readonly beginning: Uint8Array };
@@ -23,7 +23,7 @@ export class LineSplitter {
   }
 
   /** The lines that this chunk completes, without their line breaks. */
-  *feed(chunk: Uint8Array): Generator<Split> {
+  *feed(chunk: Uint8Array): Generator<SplitLine> {
     let from = 0;
     for (;;) {
       const end = chunk.indexOf(LINE_BREAK, from);

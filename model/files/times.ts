@@ -21,12 +21,12 @@ const IN_MS: Readonly<Record<TimeUnit, (time: number) => number>> = {
 
 const isDate = (ms: number): boolean => ms >= FIRST_DATE && ms < LAST_DATE;
 /** Returns the unit in which this number is a date. It is undefined if the number is a date in ms, or in no unit. */
-export const unitOf = (time: number): TimeUnit | undefined =>
+export const guessTimeUnit = (time: number): TimeUnit | undefined =>
   isDate(time) ? undefined : TIME_UNITS.find((unit) => isDate(IN_MS[unit](time)));
 
 /** Converts a date in any unit to ms. Any other number is returned as it is. */
 export function dateInMs(time: number): number {
-  const unit = unitOf(time);
+  const unit = guessTimeUnit(time);
   return unit === undefined ? time : IN_MS[unit](time);
 }
 
@@ -92,7 +92,7 @@ const TIMES = ['at', 'deadline', 'reversibleUntil', 'expires'] as const;
  * Converts the times of one trace or journal, line by line. If the first number is too small to be a date in any unit,
  * the clock is a simulated one, and no unit is guessed for small numbers.
  */
-export class LineClock {
+export class LineTimeConverter {
   /** The first unit other than ms in which a time was found, for `unitWarning`. */
   unit: TimeUnit | undefined;
   private isSimulated: boolean | undefined;
@@ -123,7 +123,7 @@ export class LineClock {
     // The first number decides. If it is no date even in seconds, the largest unit, the clock is a simulated one.
     this.isSimulated ??= time < FIRST_DATE / 1e3;
     if (this.isSimulated && time < FIRST_DATE) return parsed(time);
-    const unit = unitOf(time);
+    const unit = guessTimeUnit(time);
     if (unit === undefined) return parsed(isDate(time) ? Math.floor(time) : time);
     this.unit ??= unit;
     return parsed(IN_MS[unit](time));

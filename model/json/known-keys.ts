@@ -4,17 +4,17 @@
  */
 import * as z from 'zod';
 
-export function keysAt(schema: unknown, path: readonly PropertyKey[]): readonly string[] {
+export function schemaKeysAt(schema: unknown, path: readonly PropertyKey[]): readonly string[] {
   const [first, ...rest] = path;
-  if (schema instanceof z.ZodUnion) return schema.options.flatMap((option) => keysAt(option, path));
-  if (schema instanceof z.ZodPipe) return [...keysAt(schema.in, path), ...keysAt(schema.out, path)];
-  if (schema instanceof z.ZodArray) return keysAt(schema.element, rest);
+  if (schema instanceof z.ZodUnion) return schema.options.flatMap((option) => schemaKeysAt(option, path));
+  if (schema instanceof z.ZodPipe) return [...schemaKeysAt(schema.in, path), ...schemaKeysAt(schema.out, path)];
+  if (schema instanceof z.ZodArray) return schemaKeysAt(schema.element, rest);
   if (schema instanceof z.ZodObject)
-    return first === undefined ? Object.keys(schema.shape) : keysAt(schema.shape[String(first)], rest);
+    return first === undefined ? Object.keys(schema.shape) : schemaKeysAt(schema.shape[String(first)], rest);
   if (schema instanceof z.ZodRecord) {
-    if (first !== undefined) return keysAt(schema.valueType, rest);
+    if (first !== undefined) return schemaKeysAt(schema.valueType, rest);
     return schema.keyType instanceof z.ZodEnum ? schema.keyType.options.map(String) : [];
   }
   /** A wrapper, such as optional, read-only or a default, has the keys of its inner schema. */
-  return schema instanceof z.ZodType && 'innerType' in schema.def ? keysAt(schema.def.innerType, path) : [];
+  return schema instanceof z.ZodType && 'innerType' in schema.def ? schemaKeysAt(schema.def.innerType, path) : [];
 }

@@ -15,7 +15,7 @@ const MAX_LENGTH = 1 << 16;
 const [SPACE, QUOTE] = [0x20, 0x22];
 
 /** Returns the value, or undefined if the text needs the strict reader, `readJsonText`. */
-export function nativeJson(text: string, { nesting = LIMITS.nesting }: JsonRules): JsonValue | undefined {
+export function tryNativeJsonParse(text: string, { nesting = LIMITS.nesting }: JsonRules): JsonValue | undefined {
   if (text.length > MAX_LENGTH || text.includes('\\u') || unicodeProblem(text) !== undefined) return undefined;
   let value: JsonValue;
   try {

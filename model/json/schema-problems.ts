@@ -6,7 +6,7 @@
 import type * as z from 'zod';
 import { type InputProblem, type Parsed, pointerOf } from '../input.ts';
 import { nearestName } from '../nearest-name.ts';
-import { keysAt } from './known-keys.ts';
+import { schemaKeysAt } from './known-keys.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -14,10 +14,14 @@ type Issue = z.core.$ZodIssue;
  * One problem per issue, in the order of the schema. The pointer for an unknown field is that of the field itself, and
  * with the `schema` its remedy has the nearest known name.
  */
-export function problemsOf(issues: readonly Issue[], input: unknown, schema?: z.ZodType): readonly InputProblem[] {
+export function problemsOfZodIssues(
+  issues: readonly Issue[],
+  input: unknown,
+  schema?: z.ZodType,
+): readonly InputProblem[] {
   return issues.flatMap((issue) => {
     if (issue.code === 'unrecognized_keys')
-      return issue.keys.map((key) => unknownField([...issue.path, key], key, keysAt(schema, issue.path)));
+      return issue.keys.map((key) => unknownField([...issue.path, key], key, schemaKeysAt(schema, issue.path)));
     return [
       {
         pointer: pointerOf(issue.path),
@@ -91,7 +95,11 @@ function isAbsent(input: unknown, path: readonly PropertyKey[]): boolean {
  * Refuses a file that is code, or that a program has written. The problems keep zod's own messages, and share one
  * `remedy`. `under` is the path of the checked value within the file.
  */
-export function refusedWith(issues: readonly Issue[], remedy: string, under: readonly string[] = []): Parsed<never> {
+export function refusedWithZodIssues(
+  issues: readonly Issue[],
+  remedy: string,
+  under: readonly string[] = [],
+): Parsed<never> {
   const problems = issues.map((issue) => ({
     pointer: pointerOf([...under, ...issue.path]),
     reason: (issue.code === 'invalid_key' ? issue.issues[0]?.message : undefined) ?? issue.message,

@@ -6,7 +6,7 @@
 import { LIMITS, type Parsed, parsed, refused } from '../input.ts';
 import type { JsonValue } from './canonical-json.ts';
 import { type JsonRules, readJsonText } from './json-text.ts';
-import { nativeJson } from './native-json.ts';
+import { tryNativeJsonParse } from './native-json.ts';
 
 export interface JsonLimits extends JsonRules {
   /** Maximum size in bytes; LIMITS.documentBytes by default. */
@@ -26,12 +26,12 @@ export function parseJson(bytes: Uint8Array, limits: JsonLimits = {}): Parsed<Js
   if (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf) {
     return refused('', 'The text starts with a byte order mark.', 'Save it as UTF-8 without a byte order mark.');
   }
-  const text = strictText(bytes);
+  const text = decodeStrictUtf8(bytes);
   return text.ok ? parseJsonText(text.value, limits) : text;
 }
 
 export function parseJsonText(text: string, rules: JsonRules): Parsed<JsonValue> {
-  const native = nativeJson(text, rules);
+  const native = tryNativeJsonParse(text, rules);
   return native === undefined ? readJsonText(text, rules) : parsed(native);
 }
 
@@ -40,7 +40,7 @@ const newDecoder = () => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true
 const DECODER = newDecoder();
 
 /** Refuses bytes that are not UTF-8. A code page cannot be told from the bytes, so none is guessed. */
-export function strictText(bytes: Uint8Array): Parsed<string> {
+export function decodeStrictUtf8(bytes: Uint8Array): Parsed<string> {
   try {
     return parsed(DECODER.decode(bytes));
   } catch {

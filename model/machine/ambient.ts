@@ -7,15 +7,15 @@
  * result. Both replace globals such as `Date` while they run, so the computation must be synchronous.
  */
 
-export type AmbientSource = 'the clock' | 'Math.random()';
+export type ClockOrRandom = 'the clock' | 'Math.random()';
 
 export interface Watched<Value> {
   readonly value: Value;
-  readonly read: readonly AmbientSource[];
+  readonly read: readonly ClockOrRandom[];
 }
 
 /** Turns the true reading of a source into the value that the computation gets. */
-type Distortion = (source: AmbientSource, reading: number) => number;
+type Distortion = (source: ClockOrRandom, reading: number) => number;
 
 /** The clock is shifted by each of these ms. They go from 1 ms to 30 years, each a quarter longer than the last. */
 const CLOCK_SHIFTS: number[] = [];
@@ -35,12 +35,12 @@ const shifted =
     source === 'the clock' ? reading + ms : reading;
 
 const fixed =
-  (only: AmbientSource, value: number): Distortion =>
+  (only: ClockOrRandom, value: number): Distortion =>
   (source, reading) =>
     source === only ? value : reading;
 
 /** The false readings to try for each source. The extremes come first, since a quick test tries only those. */
-const DISTORTIONS: Readonly<Record<AmbientSource, readonly Distortion[]>> = {
+const DISTORTIONS: Readonly<Record<ClockOrRandom, readonly Distortion[]>> = {
   'the clock': [
     fixed('the clock', 0),
     shifted(FAR_FUTURE),
@@ -76,11 +76,11 @@ function dateThatCallsNow(real: DateConstructor): DateConstructor {
 let activeDistortion: Distortion | undefined;
 
 /** Whether an engine is computing a step, or testing a condition. */
-export const isInStep = (): boolean => activeDistortion !== undefined;
+export const isComputingStep = (): boolean => activeDistortion !== undefined;
 
 /** Wraps the real function of a source, so that its result goes through the active distortion if there is one. */
 const standIn =
-  (source: AmbientSource, real: () => number): (() => number) =>
+  (source: ClockOrRandom, real: () => number): (() => number) =>
   () =>
     activeDistortion === undefined ? real() : activeDistortion(source, real());
 
@@ -108,7 +108,7 @@ function installInProcess(): () => void {
  * Replaces the clocks and `Math.random` by stand-ins, and returns the function that puts them back. A user's file is
  * loaded with the stand-ins, since it may keep one, as in `const clock = { now: Date.now }`.
  */
-export function installStandIns(): () => void {
+export function wrapClockAndRandom(): () => void {
   if (Date.now === installed?.now && Math.random === installed.random) return () => {};
   const outer = installed;
   const performancePrototype: Pick<typeof performance, 'now'> = Object.getPrototypeOf(performance);
@@ -131,7 +131,7 @@ export function installStandIns(): () => void {
 
 function distorted<Value>(distortion: Distortion, compute: () => Value): Value {
   const outer = activeDistortion;
-  const restore = installStandIns();
+  const restore = wrapClockAndRandom();
   activeDistortion = distortion;
   try {
     return compute();
@@ -141,8 +141,8 @@ function distorted<Value>(distortion: Distortion, compute: () => Value): Value {
   }
 }
 
-export function watchingAmbient<Value>(compute: () => Value): Watched<Value> {
-  const read: AmbientSource[] = [];
+export function watchingClockAndRandom<Value>(compute: () => Value): Watched<Value> {
+  const read: ClockOrRandom[] = [];
   const value = distorted((source, reading) => {
     if (!read.includes(source)) read.push(source);
     return reading;
@@ -154,8 +154,8 @@ export function watchingAmbient<Value>(compute: () => Value): Watched<Value> {
  * Explains why a computation that has `read` these sources is refused, or returns undefined. `isSame` repeats the
  * computation, and must be true under every false reading. With `isQuick`, only the extremes are tried.
  */
-export function ambientProblem(
-  read: readonly AmbientSource[],
+export function clockOrRandomProblem(
+  read: readonly ClockOrRandom[],
   isSame: () => boolean,
   isQuick = false,
 ): string | undefined {
@@ -167,10 +167,10 @@ export function ambientProblem(
     }
   };
   const source = read.find((each) => DISTORTIONS[each].slice(0, isQuick ? EXTREME_COUNT : undefined).some(differsWith));
-  return source && dependsOn(source);
+  return source && nondeterminismText(source);
 }
 
-export function dependsOn(source: AmbientSource): string {
+export function nondeterminismText(source: ClockOrRandom): string {
   const remedy = source === 'the clock' ? 'use a timer' : 'make each outcome an event of its own';
   return `it is not deterministic, since its result depends on ${source}: ${remedy}`;
 }

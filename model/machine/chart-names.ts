@@ -5,10 +5,10 @@
  */
 
 import { type AnyStateMachine, createMachine } from 'xstate';
-import { nearestText } from '../nearest-name.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import { OUTPUT_TYPES } from '../outputs.ts';
 import { MachineRefused } from './machine-refused.ts';
-import { branchesIn, copyOf, handlersIn, listOf, type NewState, statesIn } from './redraw.ts';
+import { branchesIn, type ChartStateConfig, copyOf, handlersIn, listOf, statesWithPathsIn } from './redraw.ts';
 
 /**
  * The error for a name that would have no effect. `unknown` is that name, which is searched for in the author's file to
@@ -47,8 +47,8 @@ type Part = 'guards' | 'actions';
 type Replacer = (part: Part, used: unknown, place: string) => unknown;
 
 /** Checks the fields of each state and branch, and replaces each guard and action in place by the result of `use`. */
-function visit(chart: NewState, use: Replacer): void {
-  for (const [state, path] of statesIn(chart)) {
+function visit(chart: ChartStateConfig, use: Replacer): void {
+  for (const [state, path] of statesWithPathsIn(chart)) {
     const place = path.length === 0 ? 'the root' : path.join('.');
     refuseUnknownFields(state, STATE_FIELDS, place);
     refuseMisplacedFields(state, path, place);
@@ -64,7 +64,7 @@ function visit(chart: NewState, use: Replacer): void {
 }
 
 /** XState knows these fields, but reads them only in the root, in a history state, or in a state with inner states. */
-function refuseMisplacedFields(state: NewState, path: readonly string[], place: string): void {
+function refuseMisplacedFields(state: ChartStateConfig, path: readonly string[], place: string): void {
   const refuse = (field: string, remedy: string): never => {
     throw new NameRefused(field, `${place} has a field "${field}" that XState does not read there`, remedy);
   };
@@ -84,7 +84,7 @@ function refuseUnknownFields(value: object, known: readonly string[], place: str
       // A list that is spread into an object leaves its indexes as fields.
       /^\d+$/.test(unknown)
         ? "this handler is a list: edit one of branchesOf(state, 'EVENT')"
-        : nearestText(unknown, known),
+        : nearestNameAdvice(unknown, known),
     );
 }
 
@@ -101,7 +101,7 @@ function namesIn(used: unknown): readonly string[] {
  * `given`, and provides a name that it does not use.
  */
 export function checkedChart(machine: AnyStateMachine, given: AnyStateMachine): AnyStateMachine {
-  const chart = copyOf(machine.config) as NewState;
+  const chart = copyOf(machine.config) as ChartStateConfig;
   const provided: Readonly<Record<Part, Record<string, unknown>>> = {
     guards: { ...machine.implementations.guards },
     actions: { ...machine.implementations.actions },
@@ -114,7 +114,7 @@ export function checkedChart(machine: AnyStateMachine, given: AnyStateMachine): 
       used.add(name);
       if (known.includes(name)) continue;
       const reason = `${place} uses the ${part.slice(0, -1)} "${name}", which the machine does not have`;
-      throw new NameRefused(name, reason, nearestText(name, known));
+      throw new NameRefused(name, reason, nearestNameAdvice(name, known));
     }
     if (typeof each !== 'function') return each;
     const name = `inline ${++inline} in ${place}`;
@@ -145,6 +145,6 @@ function refuseUnused(
     );
     if (name === undefined) continue;
     const reason = `provide() names ${part.slice(0, -1)} "${name}", which the chart does not have`;
-    throw new NameRefused(name, reason, nearestText(name, known));
+    throw new NameRefused(name, reason, nearestNameAdvice(name, known));
   }
 }

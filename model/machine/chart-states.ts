@@ -15,7 +15,7 @@ import {
   initialTransition,
 } from 'xstate';
 import { OUTPUT_TYPES, type Output } from '../outputs.ts';
-import { dependsOn, watchingAmbient } from './ambient.ts';
+import { nondeterminismText, watchingClockAndRandom } from './ambient.ts';
 import { type ComputedMachine, hiddenStateIn } from './hidden-state.ts';
 import { HiddenStateRefused, MachineRefused } from './machine-refused.ts';
 import { eventKey, type RoleMachine } from './setup.ts';
@@ -40,7 +40,7 @@ type Action = Parameters<AnyActorScope['actionExecutor']>[0];
 
 const statesByRole = new WeakMap<RoleMachine, ChartStates>();
 
-export function statesOf(role: RoleMachine): ChartStates {
+export function chartStatesOf(role: RoleMachine): ChartStates {
   const states = statesByRole.get(role) ?? new ChartStates(role);
   statesByRole.set(role, states);
   return states;
@@ -82,8 +82,10 @@ const areAlike = (one: ChartReaction | null, other: ChartReaction | null): boole
  * Throws `HiddenStateRefused` if an edited machine keeps a variable outside its context. Each entry has the edited
  * machine and the built-in one. Call this after all rows are computed, since it repeats only the steps that are known.
  */
-export function refuseHiddenState(edited: readonly (readonly [role: RoleMachine, given?: AnyStateMachine])[]): void {
-  const problem = hiddenStateIn(edited.map(([role, given]) => statesOf(role).computed(given)));
+export function refuseStateOutsideContext(
+  edited: readonly (readonly [role: RoleMachine, given?: AnyStateMachine])[],
+): void {
+  const problem = hiddenStateIn(edited.map(([role, given]) => chartStatesOf(role).computed(given)));
   if (problem !== undefined) throw new HiddenStateRefused(problem);
 }
 
@@ -180,9 +182,9 @@ export class ChartStates {
    * so such a reading could only go into the step's result.
    */
   private checkedAfter(snapshot: AnyMachineSnapshot, key: string, event: EventObject): AnyMachineSnapshot | undefined {
-    const { value, read } = watchingAmbient(() => this.after(snapshot, key, event));
+    const { value, read } = watchingClockAndRandom(() => this.after(snapshot, key, event));
     if (read[0] === undefined) return value;
-    throw new MachineRefused(`${this.source.role}: ${key} on ${eventKey(event)}: ${dependsOn(read[0])}`);
+    throw new MachineRefused(`${this.source.role}: ${key} on ${eventKey(event)}: ${nondeterminismText(read[0])}`);
   }
 
   /** Throws if two snapshots with this state's key react differently to an event whose reaction is computed. */

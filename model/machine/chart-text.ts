@@ -6,8 +6,8 @@
 import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
 import type { Output } from '../outputs.ts';
-import type { Sends } from '../system/messages.ts';
-import { placeOf } from './statechart.ts';
+import type { DeclaredSend } from '../system/messages.ts';
+import { dottedPathOfStateValue } from './statechart.ts';
 
 /** XState's helpers return functions, which keep the author's arguments in these properties. */
 interface XStateHelper {
@@ -23,7 +23,7 @@ interface XStateHelper {
   /** The argument of `enqueueActions`. */
   readonly collect?: unknown;
   /** What our own `send` and `reply` send. */
-  readonly sends?: Sends;
+  readonly sends?: DeclaredSend;
 }
 
 /** A value as source code on one line. Of an arrow function only the body is shown. */
@@ -109,7 +109,7 @@ export class ChartPrinter {
       return this.isReplaced('guards', guard) ? withSource(guard, this.condition(this.edited.guards[guard])) : guard;
     if (typeof guard !== 'function') return this.withParameters(guard);
     const { name, guards, stateValue } = guard as XStateHelper;
-    if (stateValue !== undefined) return `in ${placeOf(stateValue)}`;
+    if (stateValue !== undefined) return `in ${dottedPathOfStateValue(stateValue)}`;
     if (guards === undefined) return sourceOf(guard);
     const operands = guards.map((operand) => this.condition(operand));
     /** A bundler may add digits to the names of `and`, `or` and `not`. */

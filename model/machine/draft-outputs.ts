@@ -5,7 +5,7 @@
  */
 
 import type { CompositeTimerName } from '../names.ts';
-import { type CompositeMessage, type LegOrder, SENDER } from '../outputs.ts';
+import { BACK_TO_SENDER, type CompositeMessage, type LegOrder } from '../outputs.ts';
 import * as known from './setup.ts';
 import { warningOfSurplusData } from './surplus.ts';
 
@@ -26,7 +26,7 @@ export const sendTo = warningOfSurplusData(
   (to: string, message: AnyMessage) => ({ type: 'send', params: { message, to } }) as ReturnType<typeof known.send>,
 );
 /** Responds to a message that was sent with `sendTo`. */
-export const reply = warningOfSurplusData('reply', (message: AnyMessage) => sendTo(SENDER, message));
+export const reply = warningOfSurplusData('reply', (message: AnyMessage) => sendTo(BACK_TO_SENDER, message));
 /** Starts a timer with its full duration. The machine later gets the event `TIMER.<name>`. */
 export const start = warningOfSurplusData('start', (timer: Or<CompositeTimerName>) =>
   known.start(timer as CompositeTimerName),

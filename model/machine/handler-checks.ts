@@ -6,14 +6,14 @@
  */
 
 import type { AnyStateMachine } from 'xstate';
-import { type ModelNote, notesNamed } from '../model-note.ts';
-import { nearestText } from '../nearest-name.ts';
+import { type ModelNote, notesOfKind } from '../model-note.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import { NameRefused } from './chart-names.ts';
 import type { ChartState } from './chart-states.ts';
-import { type HandlerBranch, handlersOf, isHandledBy } from './handlers.ts';
+import { type HandlerBranch, handlerMatchesEvent, handlersOf } from './handlers.ts';
 import type { EventObject, RoleMachine } from './setup.ts';
-import { type SoloSearch, type SoloState, searchSolo } from './solo-search.ts';
-import { isMarked, orMark, type Unreachable } from './unreachable.ts';
+import { type SingleMachineSearch, type SingleMachineState, searchSingleMachine } from './single-machine-search.ts';
+import { adviceToListAsUnreachable, isListedAsUnreachable, type UnreachableEventsByMachine } from './unreachable.ts';
 
 /**
  * A field that the sender puts into a message, and that the engines leave out to keep the tables small. For example, a
@@ -30,7 +30,7 @@ export interface DroppedField {
 export interface HandlerContext {
   /** The name of the machine in the draft file. */
   readonly name: string;
-  readonly unreachable: Unreachable | undefined;
+  readonly unreachable: UnreachableEventsByMachine | undefined;
   /** Whether an event of the alphabet can occur under this draft. By default every event can. */
   readonly mayCome?: (event: EventObject) => boolean;
   readonly dropped?: readonly DroppedField[];
@@ -46,13 +46,17 @@ export interface HandlerFindings {
 const TIMER = 'TIMER.';
 
 /** Throws for a handler whose event nothing sends or raises, since the event's name is then probably misspelt. */
-function refuseUnknownEvents(handlers: readonly HandlerBranch[], role: RoleMachine, { taken }: SoloSearch): void {
+function refuseUnknownEvents(
+  handlers: readonly HandlerBranch[],
+  role: RoleMachine,
+  { taken }: SingleMachineSearch,
+): void {
   const types = role.alphabet.map(({ type }) => type);
   const raisedTypes = Object.values(role.machine.implementations.actions).map(
     (action) => (action as { readonly event?: EventObject }).event?.type ?? '',
   );
   const isKnown = ({ event, transition }: HandlerBranch): boolean =>
-    taken.has(transition) || [...types, ...raisedTypes].some((type) => isHandledBy(event, type));
+    taken.has(transition) || [...types, ...raisedTypes].some((type) => handlerMatchesEvent(event, type));
   const unknown = handlers.find((each) => !isKnown(each));
   if (unknown === undefined) return;
   const { place, event } = unknown;
@@ -60,14 +64,14 @@ function refuseUnknownEvents(handlers: readonly HandlerBranch[], role: RoleMachi
     ? `start it with outputs.start('${event.slice(TIMER.length)}')`
     : 'let a machine send it';
   const reason = `${place} handles "${event}", which never comes to this machine`;
-  throw new NameRefused(event, reason, `${nearestText(event, types)}; if it is new, ${how}`);
+  throw new NameRefused(event, reason, `${nearestNameAdvice(event, types)}; if it is new, ${how}`);
 }
 
 /** The handlers that would do something, and that the search has never taken. */
 function neverTaken(
   handlers: readonly HandlerBranch[],
   builtIn: AnyStateMachine,
-  { taken }: SoloSearch,
+  { taken }: SingleMachineSearch,
 ): readonly HandlerBranch[] {
   // The draft's rules may switch a built-in guard off. That is no mistake if another branch for the event is taken.
   const isSwitchedOff = ({ place, event, guard }: HandlerBranch): boolean =>
@@ -77,9 +81,10 @@ function neverTaken(
 }
 
 /** Whether this is the handler of a timer, the machine reaches its state, and the timer is never running there. */
-function lacksTimer({ node, event }: HandlerBranch, { reached }: SoloSearch): boolean {
+function lacksTimer({ node, event }: HandlerBranch, { reached }: SingleMachineSearch): boolean {
   const inItsState = reached.filter(({ state }) => state.snapshot._nodes.includes(node));
-  const hasTimer = ({ runningTimers }: SoloState): boolean => runningTimers.some((timer) => isHandledBy(event, timer));
+  const hasTimer = ({ runningTimers }: SingleMachineState): boolean =>
+    runningTimers.some((timer) => handlerMatchesEvent(event, timer));
   return event.startsWith(TIMER) && inItsState.length > 0 && !inItsState.some(hasTimer);
 }
 
@@ -97,7 +102,7 @@ function droppedFieldReadBy(
   const isChosen = ({ snapshot }: ChartState, received: EventObject): boolean =>
     machine.getTransitionData(snapshot, received).some((each) => each === transition);
   const matters = ({ sent, delivered }: DroppedField): boolean =>
-    isHandledBy(event, sent.type) &&
+    handlerMatchesEvent(event, sent.type) &&
     [...states].some((state) => delivered.every((each) => isChosen(state, each) !== isChosen(state, sent)));
   return dropped.find(matters)?.field;
 }
@@ -108,8 +113,8 @@ export function checkHandlers(role: RoleMachine, builtIn: AnyStateMachine, conte
   const builtInKeys = new Set(handlersOf(builtIn.root).map(({ key }) => key));
   const added = handlersOf(role.machine.root).filter(({ key }) => !builtInKeys.has(key));
   if (added.length === 0) return { notes: [], unchecked: [] };
-  const meantToRun = added.filter(({ event }) => !isMarked(unreachable, name, event));
-  const search = searchSolo(role, mayCome);
+  const meantToRun = added.filter(({ event }) => !isListedAsUnreachable(unreachable, name, event));
+  const search = searchSingleMachine(role, mayCome);
   refuseUnknownEvents(meantToRun, role, search);
 
   const dead = neverTaken(meantToRun, builtIn, search);
@@ -118,13 +123,13 @@ export function checkHandlers(role: RoleMachine, builtIn: AnyStateMachine, conte
     .filter((each) => lacksTimer(each, search))
     .map(
       ({ place, event }) =>
-        `the ${name} handles "${event}" in ${place}, where that timer never runs: start it, ${orMark(name, event)}`,
+        `the ${name} handles "${event}" in ${place}, where that timer never runs: start it, ${adviceToListAsUnreachable(name, event)}`,
     );
   const states = new Set(search.reached.map(({ state }) => state));
   const guardsOnDroppedFields = meantToRun.flatMap((each) => {
     const field = droppedFieldReadBy(each, role, states, dropped);
     if (field === undefined) return [];
-    return `a guard of the ${name} on "${each.event}" in ${each.place} depends on "${field}", which the harness leaves out of that event: send it in a message of your own, ${orMark(name, each.event)}`;
+    return `a guard of the ${name} on "${each.event}" in ${each.place} depends on "${field}", which the harness leaves out of that event: send it in a message of your own, ${adviceToListAsUnreachable(name, each.event)}`;
   });
   const overlappingAccesses = added
     .filter(({ transition }) => search.overlapping.has(transition))
@@ -134,8 +139,8 @@ export function checkHandlers(role: RoleMachine, builtIn: AnyStateMachine, conte
     );
   return {
     notes: [
-      ...notesNamed('dead-handler', new Set(deadHandlers)),
-      ...notesNamed('overlapping-accesses', new Set(overlappingAccesses)),
+      ...notesOfKind('dead-handler', new Set(deadHandlers)),
+      ...notesOfKind('overlapping-accesses', new Set(overlappingAccesses)),
     ],
     unchecked: [...new Set([...unstartedTimers, ...guardsOnDroppedFields])],
   };

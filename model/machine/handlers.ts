@@ -35,13 +35,13 @@ export function handlersOf(node: AnyStateNode): readonly HandlerBranch[] {
 }
 
 /** Whether an event of this `type` matches the event name of a `handler`, which may end in a wildcard. */
-export const isHandledBy = (handler: string, type: string): boolean =>
+export const handlerMatchesEvent = (handler: string, type: string): boolean =>
   handler === type || handler === '*' || (handler.endsWith('.*') && `${type}.`.startsWith(handler.slice(0, -1)));
 
 /** The events for which a machine has a handler, as its chart names them. */
-export const handledBy = ({ root }: AnyStateMachine): readonly string[] => [
+export const eventsHandledBy = ({ root }: AnyStateMachine): readonly string[] => [
   ...new Set(handlersOf(root).map(({ event }) => event)),
 ];
 
-export const handles = (machine: AnyStateMachine, type: string): boolean =>
-  handledBy(machine).some((event) => isHandledBy(event, type));
+export const hasHandlerForEvent = (machine: AnyStateMachine, type: string): boolean =>
+  eventsHandledBy(machine).some((event) => handlerMatchesEvent(event, type));

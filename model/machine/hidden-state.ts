@@ -7,7 +7,7 @@
  * many repeats to reach its limit, so most of the effort goes to guards that have always had the same result.
  */
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode, AnyTransitionDefinition, EventObject } from 'xstate';
-import { isHandledBy } from './handlers.ts';
+import { handlerMatchesEvent } from './handlers.ts';
 
 const HIDDEN_STATE =
   'the result changes when the step is repeated, so the machine keeps state outside its context: move that variable into the context, and leave out chance';
@@ -66,7 +66,9 @@ const hasFunction = (written: unknown): boolean =>
 /** The transitions that the active states of a step (XState's `_nodes`) have for its event, and those without an event. */
 const offeredIn = ({ snapshot, event }: ComputedStep): readonly Transition[] =>
   snapshot._nodes.flatMap((node) => [
-    ...[...node.transitions].flatMap(([handled, branches]) => (isHandledBy(handled, event.type) ? branches : [])),
+    ...[...node.transitions].flatMap(([handled, branches]) =>
+      handlerMatchesEvent(handled, event.type) ? branches : [],
+    ),
     ...(node.always ?? []),
   ]);
 

@@ -27,7 +27,7 @@ function addMark(config: Record<string, unknown>, path: ConfigPath, mark: unknow
 }
 
 /** The same role with a mark at every piece that could be left out. */
-export function marked(role: RoleMachine): RoleMachine {
+export function withOmissionMarks(role: RoleMachine): RoleMachine {
   const omissions = omissionsOf(role.machine);
   const machine = withEditedConfig(role.machine, (config) => {
     // The last piece comes first, so that a new mark does not shift the indexes in the remaining paths.

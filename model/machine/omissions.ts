@@ -10,7 +10,7 @@
 import type { AnyStateMachine } from 'xstate';
 import { type Parsed, parsed, refused } from '../input.ts';
 import { type BranchConfig, branchOf, type ConfigPath, containerAt, withEditedConfig } from './config-paths.ts';
-import { listOf, type NewState, statesIn } from './redraw.ts';
+import { type ChartStateConfig, listOf, statesWithPathsIn } from './redraw.ts';
 
 export interface Omission {
   readonly name: string;
@@ -26,7 +26,7 @@ interface Action {
   readonly type: string;
   readonly params?: Readonly<Record<string, unknown>>;
 }
-type Node = NewState & { readonly after?: Readonly<Record<string, unknown>>; readonly invoke?: unknown };
+type Node = ChartStateConfig & { readonly after?: Readonly<Record<string, unknown>>; readonly invoke?: unknown };
 
 const actionOf = (value: unknown): Action => (typeof value === 'string' ? { type: value } : (value as Action));
 /** All values inside a value, as strings. */
@@ -71,7 +71,7 @@ function handlersOfState(node: Node): readonly HandlerOfState[] {
 /** Every piece of a chart, in the order of the chart. */
 export function omissionsOf({ config, isOwn }: Charted): readonly Omission[] {
   const actionPiecesOf = isOwn ? piecesOfUserActions : piecesOfOutputs;
-  const nodes: readonly (readonly [Node, readonly string[]])[] = [...statesIn(config as NewState)];
+  const nodes: readonly (readonly [Node, readonly string[]])[] = [...statesWithPathsIn(config as ChartStateConfig)];
   const paths = nodes.map(([, path]) => path);
   return nodes.flatMap(([node, path]) => {
     const keysOfState = path.flatMap((name) => ['states', name]);
@@ -179,24 +179,25 @@ function outputName({ type, params = {} }: Action): string {
 }
 
 /** Begins the part of a draft's name that says what is left out. */
-export const OMIT = 'omit=';
+export const OMIT_PREFIX = 'omit=';
 
 /** A piece that is left out of a chart. Its name begins with that of the chart: `child.HOLD.entry/alert`. */
-export interface LeftOut<Chart extends string> {
+export interface OmissionInChart<Chart extends string> {
   readonly name: string;
   readonly chart: Chart;
   readonly omission: Omission;
 }
 
 /** Reads the name of an omission, with the short or the whole path of the state. */
-export function readLeftOut<Chart extends string>(
+export function parseOmissionName<Chart extends string>(
   charts: readonly Chart[],
   machineOf: (chart: Chart) => Pick<AnyStateMachine, 'config'>,
   name: string,
-): Parsed<LeftOut<Chart>> {
+): Parsed<OmissionInChart<Chart>> {
   const [kind = '', ...rest] = name.split('.');
   const chart = charts.find((each) => each === kind);
-  if (chart === undefined) return refused(`${OMIT}${name}`, `"${kind}" is no chart`, `use one of ${charts.join(', ')}`);
+  if (chart === undefined)
+    return refused(`${OMIT_PREFIX}${name}`, `"${kind}" is no chart`, `use one of ${charts.join(', ')}`);
   const all = omissionsOf(machineOf(chart));
   const piece = rest.join('.');
   const omission = all.find((each) => each.name === piece) ?? all.find((each) => each.path === piece);
@@ -206,11 +207,11 @@ export function readLeftOut<Chart extends string>(
   const names = near.map((each) => `${chart}.${each.name}`).slice(0, 12);
   const remedy =
     names.length > 0 ? `use one of ${names.join(', ')}` : '`finality mutate --omit` names what can be left out';
-  return refused(`${OMIT}${name}`, `the chart of the ${chart} has nothing of that name`, remedy);
+  return refused(`${OMIT_PREFIX}${name}`, `the chart of the ${chart} has nothing of that name`, remedy);
 }
 
 /** The machine without the omitted piece. Its guards and actions keep their implementations. */
-export function withoutPiece(machine: AnyStateMachine, { at, count }: Omission): AnyStateMachine {
+export function machineWithOmission(machine: AnyStateMachine, { at, count }: Omission): AnyStateMachine {
   return withEditedConfig(machine, (config) => {
     const lastKey = at.at(-1) as string | number;
     const container = containerAt(config, at);

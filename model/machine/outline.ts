@@ -6,9 +6,9 @@
  * the rows that it uses, so a report can say which of the author's transitions no run has taken.
  */
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import { usedIn } from '../plain/pruned.ts';
+import { reachableStatesAndTransitions } from '../plain/pruned.ts';
 import { nodesOf, pathOf, transitionsOf, triggerOf } from '../system/chart.ts';
-import { statesOf } from './chart-states.ts';
+import { chartStatesOf } from './chart-states.ts';
 import { ChartPrinter } from './chart-text.ts';
 import { eventKey, type RoleMachine } from './setup.ts';
 import type { MachineTable } from './table.ts';
@@ -107,7 +107,7 @@ export function writtenTransitionsOf(
 
 /** Searches all states that the machine can reach, for the rows that take this transition. */
 function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): readonly string[] {
-  const chart = statesOf(role);
+  const chart = chartStatesOf(role);
   const rows: string[] = [];
   const states = new Set([chart.initial]);
   for (const state of states)
@@ -125,7 +125,7 @@ function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): r
  * no printed branch has that guard, or the same handler has it on a branch that is not printed.
  */
 function unprintedGuardsOf(builtIn: RoleMachine): (transition: AnyTransitionDefinition) => boolean {
-  const used = usedIn(builtIn);
+  const used = reachableStatesAndTransitions(builtIn);
   const branches = nodesOf(builtIn.machine.root).flatMap(transitionsOf);
   const placeOf = (each: AnyTransitionDefinition): string => `${pathOf(each.source)} ${triggerOf(each)} ${each.guard}`;
   const printedGuards = new Set(branches.filter((each) => used.has(each)).map(({ guard }) => guard));
@@ -139,7 +139,7 @@ function unprintedGuardsOf(builtIn: RoleMachine): (transition: AnyTransitionDefi
  */
 export function outlineOf(role: RoleMachine, builtIn: AnyStateMachine = role.machine): readonly OutlinedTransition[] {
   const printer = new ChartPrinter(role.machine, builtIn);
-  const used = usedIn(role);
+  const used = reachableStatesAndTransitions(role);
   const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
   const isBuiltIn = (each: OutlinedTransition): boolean => builtInSignatures.has(signatureOf(each));
   /** This searches all states of the built-in machine, so it waits until a branch needs it. */

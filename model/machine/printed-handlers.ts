@@ -8,9 +8,9 @@
  * This file lets `on.RESTART.target = …` reach the printed branch, and refuses every other field of a list.
  */
 import type { AnyStateNode } from 'xstate';
-import { usedIn } from '../plain/pruned.ts';
+import { reachableStatesAndTransitions } from '../plain/pruned.ts';
 import { NameRefused } from './chart-names.ts';
-import { type Branch, branchesIn, type Handler, type NewState, statesIn } from './redraw.ts';
+import { type Branch, branchesIn, type ChartStateConfig, type Handler, statesWithPathsIn } from './redraw.ts';
 import type { RoleMachine } from './setup.ts';
 
 const BRANCH_FIELDS = ['guard', 'target', 'actions', 'reenter'] as const;
@@ -19,7 +19,7 @@ type BranchField = (typeof BRANCH_FIELDS)[number];
 const placeOf = (path: readonly string[]): string => path.join('.') || 'the root';
 
 /** The handlers of a state by their events. Eventless transitions have the name `always`. */
-const handlersOf = ({ on = {}, always }: NewState): readonly (readonly [string, Handler])[] => [
+const handlersOf = ({ on = {}, always }: ChartStateConfig): readonly (readonly [string, Handler])[] => [
   ...Object.entries(on),
   ['always', always],
 ];
@@ -41,7 +41,7 @@ export type AsPrinted = (role: RoleMachine) => RoleMachine;
  * branch that is printed for the file alone, or else it would undo the mutation. `current` is the built-in machine under
  * all rules, and `ofFile` returns it under the file's own. The guards and actions that the author has provided stay.
  */
-export const printedUnder =
+export const asPrintedUnderFileRules =
   (ofFile: () => RoleMachine, current: RoleMachine): AsPrinted =>
   (role) => {
     const builtIn = ofFile();
@@ -59,14 +59,14 @@ export const printedUnder =
  * Prepares the copy `chart` of the role's chart for an author's edits. Call the result after the edits: it carries out
  * deletions, and throws `NameRefused` for a field that no branch has received.
  */
-export function withPrintedHandlers(chart: NewState, edited: RoleMachine, asPrinted: AsPrinted): () => void {
+export function withPrintedHandlers(chart: ChartStateConfig, edited: RoleMachine, asPrinted: AsPrinted): () => void {
   let role: RoleMachine | undefined;
   /** This searches all states of the machine, so it waits until an edit needs it. */
   let used: ReadonlySet<object> | undefined;
 
   function printedBranch(original: readonly Branch[], event: string, path: readonly string[]): Branch | undefined {
     role ??= asPrinted(edited);
-    used ??= usedIn(role);
+    used ??= reachableStatesAndTransitions(role);
     const node = path.reduce((parent, name) => parent.states[name] as AnyStateNode, role.machine.root as AnyStateNode);
     const transitions = (event === 'always' ? node.always : node.transitions.get(event)) ?? [];
     const printed = original.filter((_, index) => used?.has(transitions[index] ?? {}));
@@ -100,7 +100,7 @@ export function withPrintedHandlers(chart: NewState, edited: RoleMachine, asPrin
     };
   }
 
-  const deletions = [...statesIn(chart)].flatMap(([state, path]) =>
+  const deletions = [...statesWithPathsIn(chart)].flatMap(([state, path]) =>
     handlersOf(state).flatMap(([event, handler]) =>
       Array.isArray(handler) ? [forwardFields(handler, event, path)] : [],
     ),
@@ -124,14 +124,16 @@ function fieldSetOnList(value: unknown): string | undefined {
   );
 }
 
-function refuseFieldsOfLists(chart: NewState): void {
-  for (const [state, path] of statesIn(chart)) {
+function refuseFieldsOfLists(chart: ChartStateConfig): void {
+  for (const [state, path] of statesWithPathsIn(chart)) {
     for (const [event, handler] of handlersOf(state)) {
       const field = fieldSetOnList(handler);
       if (field !== undefined) throw fieldOfList(field, event, path);
     }
     const actions = handlersOf(state).flatMap(([, handler]) => branchesIn(handler).map((branch) => branch.actions));
-    const field = [state.entry, state.exit, state.tags, ...actions].map(fieldSetOnList).find((key) => key !== undefined);
+    const field = [state.entry, state.exit, state.tags, ...actions]
+      .map(fieldSetOnList)
+      .find((key) => key !== undefined);
     if (field !== undefined)
       throw new NameRefused(
         field,

@@ -16,10 +16,10 @@ import {
   type ParameterizedObject,
 } from 'xstate';
 import { isObject } from '../input.ts';
-import { nearestText } from '../nearest-name.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import { MachineRefused } from './machine-refused.ts';
 import type { RoleMachine } from './setup.ts';
-import { withoutSurplus } from './surplus.ts';
+import { refusingSurplusArguments } from './surplus.ts';
 
 type Inline = ActionFunction<
   MachineContext,
@@ -53,7 +53,7 @@ export interface Branch {
 export type Handler = string | Branch | undefined | readonly Handler[];
 
 /** A state that an author adds. */
-export interface NewState {
+export interface ChartStateConfig {
   type?: 'parallel' | 'final';
   initial?: string;
   tags?: string[];
@@ -62,7 +62,7 @@ export interface NewState {
   on?: Record<string, Handler>;
   always?: Handler;
   onDone?: Handler;
-  states?: Record<string, NewState>;
+  states?: Record<string, ChartStateConfig>;
 }
 
 /** The names of a chart's states, each with those of the states inside it. */
@@ -71,7 +71,7 @@ export interface StateNames {
 }
 
 /** A state that the chart already has, as an edit gets it. `Inside` has the names of its inner states. */
-export interface DrawnState<Inside extends StateNames = Record<never, never>> extends NewState {
+export interface DrawnState<Inside extends StateNames = Record<never, never>> extends ChartStateConfig {
   tags: string[];
   entry: ChartAction[];
   exit: ChartAction[];
@@ -81,7 +81,7 @@ export interface DrawnState<Inside extends StateNames = Record<never, never>> ex
 
 export type DrawnStates<Names extends StateNames> = { [Name in keyof Names]: DrawnState<Names[Name]> } & Record<
   string,
-  NewState
+  ChartStateConfig
 >;
 
 /** An author's edit, which changes its arguments in place. `chart` is the root, whose `on` applies in every state. */
@@ -107,23 +107,23 @@ export function copyOf<T>(value: T): T {
 
 /** The most states that a machine may have after a draft file has edited it. */
 export const MAX_STATES_OF_EDITED_MACHINE = 1024;
-export const TOO_DEEP = `its states are nested too deeply: a machine may have at most ${MAX_STATES_OF_EDITED_MACHINE} states`;
+export const NESTED_TOO_DEEPLY_TEXT = `its states are nested too deeply: a machine may have at most ${MAX_STATES_OF_EDITED_MACHINE} states`;
 
 /** Every state of a chart with its path, the root first. */
-export function* statesIn(
-  state: NewState,
+export function* statesWithPathsIn(
+  state: ChartStateConfig,
   path: readonly string[] = [],
-): Generator<readonly [NewState, readonly string[]]> {
-  if (path.length > MAX_STATES_OF_EDITED_MACHINE) throw new MachineRefused(TOO_DEEP);
+): Generator<readonly [ChartStateConfig, readonly string[]]> {
+  if (path.length > MAX_STATES_OF_EDITED_MACHINE) throw new MachineRefused(NESTED_TOO_DEEPLY_TEXT);
   yield [state, path];
   for (const [name, inner] of Object.entries(state.states ?? {}))
-    if (isObject(inner)) yield* statesIn(inner, [...path, name]);
+    if (isObject(inner)) yield* statesWithPathsIn(inner, [...path, name]);
 }
 
 /**
  * Returns every field of a state that can hold a transition, as it is written: `on`, `always`, `onDone` and `initial`.
  */
-export const handlersIn = ({ on = {}, always, onDone, initial }: NewState): readonly Handler[] => [
+export const handlersIn = ({ on = {}, always, onDone, initial }: ChartStateConfig): readonly Handler[] => [
   ...Object.values(on),
   always,
   onDone,
@@ -142,12 +142,12 @@ export const branchesIn = (handler: Handler): Branch[] =>
  * Returns the branches of a state's handler, each with a list of actions, for the author to edit in place. It throws if
  * the state has no such handler, or if it gets a third argument.
  */
-export const branchesOf = withoutSurplus('branchesOf', editedBranches);
+export const branchesOf = refusingSurplusArguments('branchesOf', editedBranches);
 
-function editedBranches(state: NewState, event: string): (Branch & { actions: ChartAction[] })[] {
+function editedBranches(state: ChartStateConfig, event: string): (Branch & { actions: ChartAction[] })[] {
   const { on = {} } = state;
   if (on[event] === undefined)
-    throw new MachineRefused(`the state has no handler for "${event}": ${nearestText(event, Object.keys(on))}`);
+    throw new MachineRefused(`the state has no handler for "${event}": ${nearestNameAdvice(event, Object.keys(on))}`);
   const branches = branchesIn(on[event]).map((each) => ({ ...each, actions: listOf(each.actions) }));
   on[event] = branches;
   return branches;
@@ -164,12 +164,12 @@ export function redraw<Names extends StateNames = StateNames>(
 ): AnyStateMachine {
   const chart = copy(machine.config) as Parameters<Redrawing<Names>>[1];
   chart.context ??= {};
-  for (const [state] of [...statesIn(chart)]) {
+  for (const [state] of [...statesWithPathsIn(chart)]) {
     const { tags, entry, exit, on = {}, states = {} } = state;
     Object.assign(state, { tags: listOf(tags), entry: listOf(entry), exit: listOf(exit), on, states });
   }
   change(chart.states, chart);
-  for (const [state] of statesIn(chart)) {
+  for (const [state] of statesWithPathsIn(chart)) {
     for (const [event, handler] of Object.entries(state.on ?? {}))
       if (Array.isArray(handler) && state.on !== undefined) state.on[event] = branchesIn(handler);
     if (Array.isArray(state.always)) state.always = branchesIn(state.always);

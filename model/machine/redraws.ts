@@ -9,13 +9,13 @@
 
 import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
-import { type ModelNote, notesNamed } from '../model-note.ts';
+import { type ModelNote, notesOfKind } from '../model-note.ts';
 import { NameRefused } from './chart-names.ts';
 import { type AsPrinted, withPrintedHandlers } from './printed-handlers.ts';
 import { copyOf, type Redrawing, redraw } from './redraw.ts';
 import type { RoleMachine } from './setup.ts';
-import { placeOfCall, warningsIn } from './surplus.ts';
-import { partsOf } from './written-parts.ts';
+import { callLineText, warningsIn } from './surplus.ts';
+import { nestedValuesOf } from './written-parts.ts';
 
 type Change = Redrawing<Record<never, never>>;
 
@@ -45,7 +45,7 @@ const COMMENTS = /\/\/.*|\/\*[\s\S]*?\*\//g;
  */
 const CALL_AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
 
-export class Redraws {
+export class RedrawCalls {
   private readonly builtIn: RoleMachine;
   private readonly asPrinted: AsPrinted;
   private readonly copy: typeof copyOf;
@@ -69,7 +69,7 @@ export class Redraws {
   readonly redraw = (...changes: readonly Change[]): AnyStateMachine => {
     if (changes.length === 0 || changes.some((change) => typeof change !== 'function'))
       throw new TypeError('redraw() takes a function that edits the chart');
-    const place = placeOfCall(this.redraw);
+    const place = callLineText(this.redraw);
     const earlier = this.isChained ? this.machines.at(-1) : undefined;
     const base = earlier === undefined ? this.builtIn : { ...this.builtIn, machine: earlier };
     const change: Change = (states, chart) => {
@@ -104,8 +104,8 @@ export class Redraws {
     };
     const mayCount = ({ isRead }: Call): boolean => isEndOfChain || isRead;
     return [
-      ...notesNamed('lost-edit', this.notes),
-      ...others.flatMap((call) => notesNamed(mayCount(call) ? 'chained-redraws' : 'lost-edit', [noteOf(call)])),
+      ...notesOfKind('lost-edit', this.notes),
+      ...others.flatMap((call) => notesOfKind(mayCount(call) ? 'chained-redraws' : 'lost-edit', [noteOf(call)])),
     ];
   }
 
@@ -113,10 +113,10 @@ export class Redraws {
   private edit(change: () => unknown, chart: object, place: string): void {
     // The first run has made these checks, and a watched run must record only what the author's function reads.
     if (this.isWatchedRun) return void change();
-    const [partsBefore, textBefore] = [partsOf(chart), JSON.stringify(chart)];
+    const [partsBefore, textBefore] = [nestedValuesOf(chart), JSON.stringify(chart)];
     const returned = change();
     if (!isObject(returned) || partsBefore.has(returned)) return;
-    const parts = partsOf(chart);
+    const parts = nestedValuesOf(chart);
     if (parts.has(returned)) return;
     const text = `the function of redraw()${place} returns a new object, which has no effect`;
     const isUnchanged = JSON.stringify(chart) === textBefore && [...parts].every((part) => partsBefore.has(part));
@@ -134,8 +134,8 @@ const refusal = (reason: string, remedy: string): NameRefused => new NameRefused
  * The warnings about surplus arguments (`surplus.ts`) in the machines that an author has written. It throws
  * `NameRefused` if such an argument matters, as the data in `tell('ASK', { epoch: 1 })` does if a guard reads `epoch`.
  */
-export function surplusNotes(machines: unknown): readonly ModelNote[] {
+export function surplusArgumentNotes(machines: unknown): readonly ModelNote[] {
   const { warnings, refusal: reason } = warningsIn(machines);
   if (reason !== undefined) throw refusal(reason, 'give each value a call, an order or a message of its own');
-  return notesNamed('surplus-argument', warnings);
+  return notesOfKind('surplus-argument', warnings);
 }

@@ -5,7 +5,7 @@
  */
 
 import type { Output } from '../outputs.ts';
-import { type ClosedMachine, eventOfRow, stateOfRow } from './closed-machine.ts';
+import { type CompleteTable, eventOfRow, stateOfRow } from './complete-table.ts';
 
 export interface StateDiagram {
   /** The first is the initial state. */
@@ -14,9 +14,9 @@ export interface StateDiagram {
   readonly arrows: readonly { readonly from: number; readonly to: number; readonly labels: readonly string[] }[];
 }
 
-export function stateDiagramOf(machine: ClosedMachine): StateDiagram {
+export function stateDiagramOf(machine: CompleteTable): StateDiagram {
   const { states, rows, alphabet } = machine;
-  const places = states.map(({ key }) => placeOfKey(key));
+  const places = states.map(({ key }) => dottedPathOfStateKey(key));
   const names = [...new Set(places)];
   const indexOf = (state: number) => names.indexOf(places[state] ?? '');
   const arrows = new Map<string, { from: number; to: number; labels: Set<string> }>();
@@ -38,7 +38,7 @@ export function stateDiagramOf(machine: ClosedMachine): StateDiagram {
  * The machine without its reactions to timers that it never starts, and without what only follows from those. Its table
  * has a row for every event of its alphabet, whether that can occur or not.
  */
-export function withoutIdleTimers(machine: ClosedMachine): ClosedMachine {
+export function withoutUnstartedTimers(machine: CompleteTable): CompleteTable {
   const { alphabet, rows } = machine;
   const started = new Set(
     rows.flatMap(([, , outputs]) => outputs.flatMap((each) => (each.type === 'arm' ? `TIMER.${each.timer}` : []))),
@@ -46,7 +46,7 @@ export function withoutIdleTimers(machine: ClosedMachine): ClosedMachine {
   const isIdle = (type = ''): boolean => type.startsWith('TIMER.') && !started.has(type);
   const possible = rows.filter(([row]) => !isIdle(alphabet[eventOfRow(machine, row)]?.type));
   const sourceOf = (row: number): number => stateOfRow(machine, row);
-  const reachedFromInitial = (usable: ClosedMachine['rows']): ReadonlySet<number> => {
+  const reachedFromInitial = (usable: CompleteTable['rows']): ReadonlySet<number> => {
     const reached = new Set([0]);
     for (const state of reached) for (const [row, next] of usable) if (sourceOf(row) === state) reached.add(next);
     return reached;
@@ -58,7 +58,7 @@ export function withoutIdleTimers(machine: ClosedMachine): ClosedMachine {
 }
 
 /** Returns the text of a Mermaid state diagram. */
-export function statechart(machine: ClosedMachine): string {
+export function statechart(machine: CompleteTable): string {
   const { states, arrows } = stateDiagramOf(machine);
   return [
     'stateDiagram-v2',
@@ -69,7 +69,7 @@ export function statechart(machine: ClosedMachine): string {
 }
 
 /** Returns the diagram as a Graphviz graph. */
-export function statechartDot(machine: ClosedMachine): string {
+export function statechartDot(machine: CompleteTable): string {
   const { states, arrows } = stateDiagramOf(machine);
   const text = JSON.stringify;
   return [
@@ -89,16 +89,16 @@ export function statechartDot(machine: ClosedMachine): string {
 }
 
 /** The dotted name of a table's state. Its key is a JSON list that begins with XState's state value. */
-export function placeOfKey(key: string): string {
+export function dottedPathOfStateKey(key: string): string {
   const [stateValue] = JSON.parse(key) as readonly unknown[];
-  return placeOf(stateValue);
+  return dottedPathOfStateValue(stateValue);
 }
 
 /** `{ PREPARED: { HOLD: 'waiting' } }` as `PREPARED.HOLD.waiting`. */
-export function placeOf(value: unknown): string {
+export function dottedPathOfStateValue(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
   return Object.entries(value)
-    .map(([name, inner]) => (isEmpty(inner) ? name : `${name}.${placeOf(inner)}`))
+    .map(([name, inner]) => (isEmpty(inner) ? name : `${name}.${dottedPathOfStateValue(inner)}`))
     .join(' and ');
 }
 

@@ -12,7 +12,7 @@ import type { AnyStateMachine, MachineSnapshot } from 'xstate';
 import { isObject } from '../input.ts';
 import { isObjectPrototype } from '../json/plain-object.ts';
 import { OUTPUT_TYPES } from '../outputs.ts';
-import { branchesIn, handlersIn, listOf, type NewState, statesIn } from './redraw.ts';
+import { branchesIn, type ChartStateConfig, handlersIn, listOf, statesWithPathsIn } from './redraw.ts';
 
 export interface SubsetViolation {
   /** The dotted path of the state, which is empty for the root. */
@@ -22,8 +22,8 @@ export interface SubsetViolation {
 
 /** Lists everything in a machine that is outside the subset. The list is empty if the machine can be compiled. */
 export function subsetViolations(machine: AnyStateMachine): readonly SubsetViolation[] {
-  const chart = machine.config as NewState;
-  const found = [...statesIn(chart)].flatMap(([state, path]) =>
+  const chart = machine.config as ChartStateConfig;
+  const found = [...statesWithPathsIn(chart)].flatMap(([state, path]) =>
     problemsOf(state, machine.implementations.actions).map((reason) => ({ state: path.join('.'), reason })),
   );
   found.push(...alwaysCycles(chart));
@@ -34,7 +34,7 @@ export function subsetViolations(machine: AnyStateMachine): readonly SubsetViola
   return found;
 }
 
-function problemsOf(state: NewState, actions: Readonly<Record<string, unknown>>): readonly string[] {
+function problemsOf(state: ChartStateConfig, actions: Readonly<Record<string, unknown>>): readonly string[] {
   const { invoke, after, type } = state as Readonly<Record<string, unknown>>;
   return [
     invoke !== undefined && 'invoke runs outside the machine; let the engine answer a call',
@@ -68,9 +68,9 @@ function actionProblem(action: unknown, actions: Readonly<Record<string, unknown
  * Finds cycles of `always` transitions, which may never end. They are refused whatever their guards say, because a
  * guard that holds once may hold for ever. Targets are compared by the last part of their path, the name of a state.
  */
-function alwaysCycles(chart: NewState): readonly SubsetViolation[] {
+function alwaysCycles(chart: ChartStateConfig): readonly SubsetViolation[] {
   const next = new Map<string, readonly string[]>();
-  for (const [{ always }, path] of statesIn(chart)) {
+  for (const [{ always }, path] of statesWithPathsIn(chart)) {
     const name = path.at(-1) ?? '';
     const targets = branchesIn(always).flatMap(({ target }) =>
       listOf(target).map((each) => each.split(/[.#]/).at(-1) ?? ''),

@@ -8,8 +8,8 @@
  * - That same call is refused by `warningsIn` if a machine reads `event.epoch`, because the data does matter then.
  */
 import { isObject } from '../input.ts';
-import { isInStep } from './ambient.ts';
-import { isMachine, partsOf } from './written-parts.ts';
+import { isComputingStep } from './ambient.ts';
+import { isMachine, nestedValuesOf } from './written-parts.ts';
 
 interface Warning {
   readonly text: string;
@@ -36,7 +36,7 @@ function linesOfCallers(called: AnyFunction): readonly (string | undefined)[] {
 }
 
 /** Says where this running function was called, as ` in line 12`. */
-export function placeOfCall(called: AnyFunction): string {
+export function callLineText(called: AnyFunction): string {
   const line = linesOfCallers(called).find((each) => each !== undefined);
   return line === undefined ? '' : ` in line ${line}`;
 }
@@ -51,7 +51,7 @@ export function withWarning<Value>(
   fields: readonly string[] = [],
   strings: readonly string[] = [],
 ): Value {
-  if (isInStep()) throw new TypeError(text);
+  if (isComputingStep()) throw new TypeError(text);
   return Object.defineProperty(value, WARNING, {
     value: { text, fields, strings } satisfies Warning,
     configurable: true,
@@ -89,7 +89,7 @@ function checkingSurplus<Make extends AnyFunction>(
     const fields = surplus.filter(isObject).flatMap(Object.keys);
     return withWarning(
       make(...args),
-      `${name}()${placeOfCall(checked)} ${takes}, so the rest has no effect`,
+      `${name}()${callLineText(checked)} ${takes}, so the rest has no effect`,
       fields,
       surplus.filter(isString),
     );
@@ -98,7 +98,7 @@ function checkingSurplus<Make extends AnyFunction>(
 }
 
 /** Wraps a function so that every surplus argument throws. */
-export const withoutSurplus = <Make extends AnyFunction>(name: string, make: Make): Make =>
+export const refusingSurplusArguments = <Make extends AnyFunction>(name: string, make: Make): Make =>
   checkingSurplus(name, make, () => false);
 
 /** Wraps a function such as `send`. Surplus strings, numbers and data get a warning, and anything else throws. */
@@ -135,7 +135,7 @@ function eventFieldsReadBy(part: unknown): readonly string[] {
  */
 function eventFieldsReadIn(parts: ReadonlySet<unknown>): readonly string[] {
   const machines = [...parts].filter(isMachine);
-  return [...(machines.length > 0 ? partsOf(machines) : parts)].flatMap(eventFieldsReadBy);
+  return [...(machines.length > 0 ? nestedValuesOf(machines) : parts)].flatMap(eventFieldsReadBy);
 }
 
 /**
@@ -143,7 +143,7 @@ function eventFieldsReadIn(parts: ReadonlySet<unknown>): readonly string[] {
  * surplus argument matters: it is a name that a chart has, or it has a field that a machine reads.
  */
 export function warningsIn(definition: unknown): { readonly warnings: readonly string[]; readonly refusal?: string } {
-  const parts = partsOf(definition);
+  const parts = nestedValuesOf(definition);
   const attached = [...parts].flatMap((part): Warning | [] => Object(part)[WARNING] ?? []);
   const warnings = [...new Set(attached.map(({ text }) => text))];
   const fieldsRead = new Set(attached.length === 0 ? [] : eventFieldsReadIn(parts));

@@ -11,8 +11,8 @@
  * `receive`.
  */
 import type { Output } from '../outputs.ts';
-import { type ChartState, type ChartStates, statesOf } from './chart-states.ts';
-import { type ClosedMachine, isClosed, type RoleSource } from './closed-machine.ts';
+import { type ChartState, type ChartStates, chartStatesOf } from './chart-states.ts';
+import { type ChartOrTable, type CompleteTable, isCompleteTable } from './complete-table.ts';
 import { MachineRefused } from './machine-refused.ts';
 import { type EventObject, eventKey } from './setup.ts';
 
@@ -49,18 +49,18 @@ export class MachineTable {
   private readonly chart: ChartStates | undefined;
   private readonly limits: TableLimits;
 
-  constructor(source: RoleSource, limits: TableLimits = { states: 4096 }) {
+  constructor(source: ChartOrTable, limits: TableLimits = { states: 4096 }) {
     this.role = source.role;
     this.limits = limits;
     this.events = source.alphabet;
     for (const [index, event] of source.alphabet.entries()) this.eventByKey.set(eventKey(event), index);
-    if (isClosed(source)) {
+    if (isCompleteTable(source)) {
       this.next = new Int32Array(source.states.length * this.events.length);
       this.ignored = new Uint8Array(this.next.length).fill(1);
       this.copyFrom(source);
       return;
     }
-    this.chart = statesOf(source);
+    this.chart = chartStatesOf(source);
     this.next = new Int32Array(INITIAL_CAPACITY * this.events.length).fill(-1);
     this.ignored = new Uint8Array(INITIAL_CAPACITY * this.events.length);
     this.intern(this.chart.initial);
@@ -128,7 +128,7 @@ export class MachineTable {
   }
 
   /** Computes every reachable row for all events. Returns the number of states. */
-  close(): number {
+  computeAllRows(): number {
     for (let state = 0; state < this.keys.length; state++) {
       for (let event = 0; event < this.events.length; event++) this.row(state, event);
     }
@@ -136,8 +136,8 @@ export class MachineTable {
   }
 
   /** The whole table as plain data, with every row computed. */
-  closed(): ClosedMachine {
-    const states = this.close();
+  toCompleteTable(): CompleteTable {
+    const states = this.computeAllRows();
     const rows = Array.from({ length: states * this.events.length }, (_, row) => row).filter(
       (row) => this.ignored[row] === 0,
     );
@@ -153,7 +153,7 @@ export class MachineTable {
    * Returns a small table with only the rows of these states. It also lists the states that those rows lead to. The
    * states get new numbers, beginning with the given ones.
    */
-  partFrom(states: readonly number[]): ClosedMachine {
+  subTableOfStates(states: readonly number[]): CompleteTable {
     const newNumbers = new Map(states.map((state, newNumber) => [state, newNumber]));
     const newNumberOf = (state: number): number => {
       const newNumber = newNumbers.get(state) ?? newNumbers.size;
@@ -161,7 +161,7 @@ export class MachineTable {
       return newNumber;
     };
     const rows = [...newNumbers].flatMap(([state, newNumber]) =>
-      this.events.flatMap((_, event): ClosedMachine['rows'] => {
+      this.events.flatMap((_, event): CompleteTable['rows'] => {
         const row = this.row(state, event);
         if (this.ignored[row] === 1) return [];
         return [
@@ -185,7 +185,7 @@ export class MachineTable {
   }
 
   /** Copies a complete table. A row that it lacks is ignored, and leads back to its own state. */
-  private copyFrom({ states, rows }: ClosedMachine): void {
+  private copyFrom({ states, rows }: CompleteTable): void {
     for (const [state, { key, tags }] of states.entries()) {
       this.keys.push(key);
       this.tags.push(new Set(tags));

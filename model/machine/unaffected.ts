@@ -2,22 +2,22 @@
  * Finds the edited machines on which a switch or a mutation has no effect. If a draft file replaces a chart, the new
  * chart may not read the rules any more. `./my-draft.ts+M-17` would then check the same machine as `./my-draft.ts`.
  */
-import type { ClosedMachine, RoleSource } from './closed-machine.ts';
+import type { ChartOrTable, CompleteTable } from './complete-table.ts';
 import { MachineTable } from './table.ts';
 
 /** An edited machine, and the built-in machine (`given`) from which the file has made it. */
 export interface EditedMachine {
   readonly name: string;
-  readonly edited: ClosedMachine;
-  readonly given: RoleSource;
+  readonly edited: CompleteTable;
+  readonly given: ChartOrTable;
 }
 
-function behaviourOf(source: RoleSource): string {
-  const { states, rows } = new MachineTable(source).closed();
+function behaviourOf(source: ChartOrTable): string {
+  const { states, rows } = new MachineTable(source).toCompleteTable();
   return JSON.stringify([states, rows]);
 }
 
-const behaveAlike = (one: RoleSource, other: RoleSource): boolean =>
+const behaveAlike = (one: ChartOrTable, other: ChartOrTable): boolean =>
   one === other || behaviourOf(one) === behaviourOf(other);
 
 /**

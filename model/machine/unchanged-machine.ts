@@ -2,8 +2,8 @@
  * Detects that a machine which a draft file has edited still behaves like the built-in one. The edit is then lost, and
  * a pass would say nothing about it, so the author gets a warning.
  */
-import { type ChartState, statesOf } from './chart-states.ts';
-import { handlersOf, isHandledBy } from './handlers.ts';
+import { type ChartState, chartStatesOf } from './chart-states.ts';
+import { handlerMatchesEvent, handlersOf } from './handlers.ts';
 import type { RoleMachine } from './setup.ts';
 
 /**
@@ -16,7 +16,7 @@ function hasHandlerBeyondAlphabet({ machine }: RoleMachine, builtIn: RoleMachine
     guard !== undefined && !(String(guard) in builtIn.machine.implementations.guards);
   return handlersOf(machine.root).some(
     ({ key, event, guard }) =>
-      !known.has(key) && (isUserGuard(guard) || !builtIn.alphabet.some(({ type }) => isHandledBy(event, type))),
+      !known.has(key) && (isUserGuard(guard) || !builtIn.alphabet.some(({ type }) => handlerMatchesEvent(event, type))),
   );
 }
 
@@ -27,7 +27,7 @@ type OnStep = (stateKey: string, eventType: string) => void;
 
 /** Follows both machines through every event, up to the first difference. */
 function reactAlike(edited: RoleMachine, builtIn: RoleMachine, onStep: OnStep): boolean {
-  const [editedStates, builtInStates] = [statesOf(edited), statesOf(builtIn)];
+  const [editedStates, builtInStates] = [chartStatesOf(edited), chartStatesOf(builtIn)];
   const pairs = new Map([[editedStates.initial, builtInStates.initial]]);
   for (const [state, builtInState] of pairs) {
     if (keyAndTagsOf(state) !== keyAndTagsOf(builtInState)) return false;

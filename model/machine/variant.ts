@@ -8,7 +8,7 @@
  * says where it goes. The methods are arrow functions because callers destructure them.
  */
 import { type AnyStateMachine, setup } from 'xstate';
-import { type Branch, branchesIn, type Handler, type NewState } from './redraw.ts';
+import { type Branch, branchesIn, type ChartStateConfig, type Handler } from './redraw.ts';
 
 /** Returns `all` with the entries of `added`, which go before the key `before`, or else at the end. */
 function inserted<T>(
@@ -25,19 +25,19 @@ function inserted<T>(
 
 /** `GuardArgs` is the argument of a guard. A state is named by its dotted path, and the root by the empty path. */
 export class Variant<GuardArgs> {
-  private readonly chart: NewState;
+  private readonly chart: ChartStateConfig;
   readonly guards: Record<string, unknown>;
   readonly actions: Record<string, unknown>;
 
   /** The chart of `reference` is edited in place. */
   constructor({ config, implementations }: AnyStateMachine) {
-    this.chart = config as NewState;
+    this.chart = config as ChartStateConfig;
     this.guards = { ...implementations.guards };
     this.actions = { ...implementations.actions };
   }
 
   /** Returns the config of a state, which the caller may change in place. */
-  readonly at = (path: string): NewState =>
+  readonly at = (path: string): ChartStateConfig =>
     (path === '' ? [] : path.split('.')).reduce((state, name) => {
       const inner = state.states?.[name];
       if (inner === undefined) throw new RangeError(`the chart has no state ${path}`);
@@ -76,7 +76,7 @@ export class Variant<GuardArgs> {
   };
 
   /** Adds inner states to a state, before the state `before`, or else at the end. */
-  readonly nest = (path: string, added: Readonly<Record<string, NewState>>, before?: string): void => {
+  readonly nest = (path: string, added: Readonly<Record<string, ChartStateConfig>>, before?: string): void => {
     this.at(path).states = inserted(this.at(path).states ?? {}, added, before);
   };
 

@@ -4,14 +4,14 @@
  * once more, on proxies that record what it reads and deletes.
  */
 import type { AnyStateMachine } from 'xstate';
-import { nearestText } from '../nearest-name.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 import { NameRefused } from './chart-names.ts';
-import { copyOf, type NewState, statesIn } from './redraw.ts';
+import { type ChartStateConfig, copyOf, statesWithPathsIn } from './redraw.ts';
 
 /**
  * Runs the author's function again. `copy` takes the place of `structuredClone` and of the copy that `redraw` makes.
  */
-export type Edit = (copy: <T>(value: T) => T) => unknown;
+export type RerunOfEdit = (copy: <T>(value: T) => T) => unknown;
 
 /** A field that the function has read or deleted, and that the object does not have. */
 interface Miss {
@@ -53,7 +53,7 @@ class Watch {
 }
 
 /** Draft files copy a chart with the global `structuredClone`, which is therefore replaced while `edit` runs. */
-function watched(edit: Edit): Watch {
+function watched(edit: RerunOfEdit): Watch {
   const watch = new Watch();
   const copy = <T>(value: T): T => watch.over(copyOf(value));
   const { structuredClone } = globalThis;
@@ -73,12 +73,12 @@ function watched(edit: Edit): Watch {
  * Takes the error that an edit has thrown. If a wrong name has caused it, this returns a `NameRefused` with advice, and
  * otherwise the error itself.
  */
-export function withMisspeltNameExplained(error: unknown, edit: Edit, builtIn: AnyStateMachine): unknown {
+export function withMisspeltNameExplained(error: unknown, edit: RerunOfEdit, builtIn: AnyStateMachine): unknown {
   if (!(error instanceof Error)) return error;
   const target = /Child state (?:node )?'#?([^']+)' does not exist/.exec(error.message)?.[1];
   if (target !== undefined) {
-    const states = [...statesIn(builtIn.config as NewState)].flatMap(([, path]) => path.slice(-1));
-    const remedy = `${nearestText(target, states)}; a state that is no sibling is named from the root, as "#${builtIn.id}.STATE"`;
+    const states = [...statesWithPathsIn(builtIn.config as ChartStateConfig)].flatMap(([, path]) => path.slice(-1));
+    const remedy = `${nearestNameAdvice(target, states)}; a state that is no sibling is named from the root, as "#${builtIn.id}.STATE"`;
     return new NameRefused(target, error.message.replaceAll('\n', ' '), remedy);
   }
   const [, field, onlyTarget] = /Cannot create property '([^']+)' on string '([^']*)'/.exec(error.message) ?? [];
@@ -90,16 +90,20 @@ export function withMisspeltNameExplained(error: unknown, edit: Edit, builtIn: A
     );
   const miss = error instanceof TypeError && /undefined/.test(error.message) ? watched(edit).lastRead : undefined;
   if (miss === undefined) return error;
-  return new NameRefused(miss.name, `the chart has no "${miss.name}" there`, nearestText(miss.name, miss.known));
+  return new NameRefused(miss.name, `the chart has no "${miss.name}" there`, nearestNameAdvice(miss.name, miss.known));
 }
 
 /**
  * Throws if the edit deletes a name that the chart lacks. Returns a warning for each name that the chart has, but not
  * where the edit deletes it. `events` are the types in the machine's alphabet.
  */
-export function missedDeletions(edit: Edit, builtIn: AnyStateMachine, events: readonly string[]): readonly string[] {
+export function warningsOfMissedDeletions(
+  edit: RerunOfEdit,
+  builtIn: AnyStateMachine,
+  events: readonly string[],
+): readonly string[] {
   const { missed, deleted } = watched(edit);
-  const inChart = [...statesIn(builtIn.config as NewState)].flatMap(([state, path]) => [
+  const inChart = [...statesWithPathsIn(builtIn.config as ChartStateConfig)].flatMap(([state, path]) => [
     ...Object.keys(state),
     ...path,
   ]);
@@ -107,7 +111,11 @@ export function missedDeletions(edit: Edit, builtIn: AnyStateMachine, events: re
   const neverDeleted = new Map(missed.filter(({ name }) => !deleted.has(name)).map((miss) => [miss.name, miss]));
   return [...neverDeleted.values()].map(({ name, known }) => {
     if (!inChart.includes(name) && !events.includes(name))
-      throw new NameRefused(name, `"${name}" is deleted, but the chart has no such name`, nearestText(name, known));
-    return `"${name}" is deleted where the chart does not have it; ${nearestText(name, known)}`;
+      throw new NameRefused(
+        name,
+        `"${name}" is deleted, but the chart has no such name`,
+        nearestNameAdvice(name, known),
+      );
+    return `"${name}" is deleted where the chart does not have it; ${nearestNameAdvice(name, known)}`;
   });
 }

@@ -11,7 +11,7 @@ export const isMachine = (part: unknown): boolean =>
  * Returns every value inside `written` once, without calling getters. Of a machine, only its chart and the arguments of
  * `setup()` are searched.
  */
-export function partsOf(written: unknown): ReadonlySet<unknown> {
+export function nestedValuesOf(written: unknown): ReadonlySet<unknown> {
   const parts = new Set([written]);
   for (const part of parts) {
     if (Object(part) !== part) continue;
@@ -35,7 +35,7 @@ const codeIn = (parts: ReadonlySet<unknown>): string =>
 
 /** Returns the strings and numbers inside `written`, also those in the source code of its functions. */
 export function literalsIn(written: unknown): readonly (string | number)[] {
-  const parts = partsOf(written);
+  const parts = nestedValuesOf(written);
   const inCode = [...codeIn(parts).matchAll(/(["'`])(.*?)\1|\b\d+\b/g)].map(([all, , text]) => text ?? Number(all));
   return [...new Set([...parts, ...inCode])].filter((each) => typeof each === 'string' || typeof each === 'number');
 }

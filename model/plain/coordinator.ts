@@ -16,10 +16,10 @@ import {
   transition,
 } from 'xstate';
 import { type Fold, foldHolds } from '../composite/coordinator.ts';
-import { legEvent } from '../composite/received-events.ts';
-import { branchesOf, copyOf, type NewState, statesIn } from '../machine/redraw.ts';
+import { legEventOfMessage } from '../composite/received-events.ts';
+import { branchesOf, type ChartStateConfig, copyOf, statesWithPathsIn } from '../machine/redraw.ts';
 import { type EventObject, eventKey } from '../machine/setup.ts';
-import { addresseesOf, type CompositeMessage } from '../outputs.ts';
+import { type CompositeMessage, childGroupsOfOrder } from '../outputs.ts';
 
 export interface CoordinatorInput {
   /** The names of the required children. */
@@ -57,14 +57,14 @@ function legsOf(leg: AnyStateMachine, input: CoordinatorInput | undefined): read
 }
 
 export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, folds: readonly Fold[]): AnyStateMachine {
-  const chart = copyOf(head.config) as NewState;
+  const chart = copyOf(head.config) as ChartStateConfig;
   const headContext = head.config.context as MachineContext;
   const snapshotOf = ({ value, context }: Leg) => leg.resolveState({ value, context });
   chart.on = {
     ...chart.on,
     ...Object.fromEntries(FROM_CHILD.map((type) => [type, { actions: 'give it to its leg' }])),
   };
-  for (const [state] of statesIn(chart))
+  for (const [state] of statesWithPathsIn(chart))
     for (const event of Object.keys(state.on ?? {}))
       for (const { actions } of branchesOf(state, event)) actions.push(START_FOLD_SEARCH);
   // The wildcard catches a fold that the head's current state does not handle, and `FOLD.first`, which is no fold.
@@ -92,7 +92,7 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
   const actions = {
     ...head.implementations.actions,
     tell: toLegs((legs, _, order) => [
-      legs.filter(({ group }) => addresseesOf(order).includes(group)),
+      legs.filter(({ group }) => childGroupsOfOrder(order).includes(group)),
       { type: order },
     ]),
     'give it to its leg': toLegs((legs, event) => {
@@ -100,7 +100,7 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
       const legsOfChild = legs.filter((each) => each.child === child);
       if (legsOfChild.length === 0)
         throw new RangeError(`${event.type} comes from "${child}", which is no child of this composite`);
-      return [legsOfChild, legEvent(message)];
+      return [legsOfChild, legEventOfMessage(message)];
     }),
     /**
      * The entry actions of the next state may still give orders. So this only raises an event, which XState handles

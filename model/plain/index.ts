@@ -16,7 +16,7 @@ import {
 } from 'xstate';
 import { referenceChild } from '../composite/child.ts';
 import { CHILD_ALPHABET, type ChildEvent } from '../composite/child-events.ts';
-import { foldsOf } from '../composite/coordinator.ts';
+import { builtInFoldsOf } from '../composite/coordinator.ts';
 import { referenceHead } from '../composite/coordinator-head.ts';
 import { HEAD_ALPHABET, type HeadEvent } from '../composite/coordinator-head-events.ts';
 import { LEG_ALPHABET, referenceLeg } from '../composite/coordinator-leg.ts';
@@ -27,7 +27,7 @@ import { DELEGATOR_ALPHABET, type DelegatorEvent } from '../delegation/delegator
 import { obligationTermsOf } from '../delegation/delegator-guards.ts';
 import { ANY_TASK } from '../delegation/machines.ts';
 import type { DelegationMessage } from '../delegation/messages.ts';
-import { handles } from '../machine/handlers.ts';
+import { hasHandlerForEvent } from '../machine/handlers.ts';
 import { type CompositeMessage, OUTPUT_TYPES, type Output } from '../outputs.ts';
 import { type CoordinatorInput, FROM_CHILD, wholeCoordinator } from './coordinator.ts';
 
@@ -85,7 +85,7 @@ function emitting<Machine extends AnyStateMachine>(machine: AnyStateMachine): Ma
 
 /** The coordinator of one composite. */
 export const coordinator: Plain<CoordinatorEvent, CoordinatorOutput, CoordinatorInput> = emitting(
-  wholeCoordinator(referenceHead(), referenceLeg(), foldsOf(REFERENCE.rules)),
+  wholeCoordinator(referenceHead(), referenceLeg(), builtInFoldsOf(REFERENCE.rules)),
 );
 
 /** The participant that carries out one act of a composite. */
@@ -103,7 +103,7 @@ export const gate: Plain<DelegatorEvent, GateOutput> = emitting(referenceDelegat
 const handledBy = <Event extends { readonly type: string }>(
   machine: AnyStateMachine,
   events: readonly Event[],
-): Event[] => events.filter(({ type }) => handles(machine, type));
+): Event[] => events.filter(({ type }) => hasHandlerForEvent(machine, type));
 
 /** The events that `child` takes, with each of their values. `xstate/graph` takes such a list as its option `events`. */
 export const childEvents: ChildEvent[] = handledBy(child, CHILD_ALPHABET);

@@ -4,15 +4,15 @@
  * the branches of that draft. They are found by trying, in every reachable state, every event that the machine may get (its `alphabet`).
  */
 import type { AnyStateNode } from 'xstate';
-import { statesOf } from '../machine/chart-states.ts';
-import { type Branch, branchesIn, copyOf, type Handler, type NewState } from '../machine/redraw.ts';
+import { chartStatesOf } from '../machine/chart-states.ts';
+import { type Branch, branchesIn, type ChartStateConfig, copyOf, type Handler } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 
 type Transition = NonNullable<AnyStateNode['always']>[number];
 
 /** Returns XState's objects for the transitions that are ever chosen, and for the states that are ever entered. */
-export function usedIn(role: RoleMachine): ReadonlySet<object> {
-  const chart = statesOf(role);
+export function reachableStatesAndTransitions(role: RoleMachine): ReadonlySet<object> {
+  const chart = chartStatesOf(role);
   const used = new Set<object>();
   const states = new Set([chart.initial]);
   for (const state of states)
@@ -36,8 +36,8 @@ const isEmpty = (value: unknown): boolean =>
   value === undefined || (typeof value === 'object' && value !== null && Object.keys(value).length === 0);
 
 /** The chart, as `createMachine` takes it, with only what the events of the role's alphabet use. */
-export function prunedChart(role: RoleMachine): NewState {
-  const used = usedIn(role);
+export function chartWithoutUnreachableParts(role: RoleMachine): ChartStateConfig {
+  const used = reachableStatesAndTransitions(role);
   const { guards } = role.machine.implementations;
   /**
    * A guard without parameters reads only the rules, so if it holds once, it always holds. XState's own guards, such as
@@ -54,8 +54,8 @@ export function prunedChart(role: RoleMachine): NewState {
     const branches = branchesIn(handler ?? {}).filter((_, index) => used.has(transitions[index] ?? {}));
     return branches.length > 1 ? branches.map(withoutConstantGuard) : branches.map(withoutConstantGuard)[0];
   };
-  const pruned = (node: AnyStateNode): NewState => {
-    const state = copyOf(node.config) as NewState;
+  const pruned = (node: AnyStateNode): ChartStateConfig => {
+    const state = copyOf(node.config) as ChartStateConfig;
     const on = Object.entries(state.on ?? {}).map(([event, all]) => [
       event,
       usedBranches(all, node.transitions.get(event)),

@@ -6,7 +6,7 @@
  * and `child` the step. The orchestrator has the role `coordinator`, and a step's provider the role `child`.
  */
 import * as z from 'zod';
-import { id, kind } from '../observation-envelope.ts';
+import { id, traceLineSchema } from '../observation-envelope.ts';
 
 /** The four kinds of end that a workflow can name (SAGA-05). */
 export const SAGA_ENDS = ['success', 'compensated', 'partially_resolved', 'escalated'] as const;
@@ -18,11 +18,11 @@ export type SagaEnd = (typeof SAGA_ENDS)[number];
  * compensated (CEF-THM-18). `discharged`: the step is a task of another organization, which has acknowledged the
  * compensation (GATE-30).
  */
-export const CLOSURES = ['contained', 'discharged'] as const;
-export type Closure = (typeof CLOSURES)[number];
+export const REVERSAL_PROOFS = ['contained', 'discharged'] as const;
+export type ReversalProof = (typeof REVERSAL_PROOFS)[number];
 
 /** Whether a line says that a confirmed inverse has been taken back. */
-export const isBounce = (line: {
+export const isInverseTakenBack = (line: {
   readonly type: string;
   readonly outcome?: unknown;
   readonly bounced?: unknown;
@@ -41,7 +41,7 @@ const TOO_MANY_REQUESTS = 429;
 const INDEFINITE_STATUSES: readonly number[] = [408, 500, 502, 504];
 
 /** What an answer means. A recorder may write `failed` for every status but 2xx, so the status takes precedence. */
-export function outcomeOf<Outcome extends string>(answer: {
+export function outcomeOfSagaAnswer<Outcome extends string>(answer: {
   readonly outcome: Outcome;
   readonly httpStatus?: number | undefined;
 }): Outcome | IndefiniteOutcome {
@@ -57,10 +57,10 @@ const answer = {
   retryAfterMs: z.int().min(0).optional(),
   stored: z.boolean().optional(),
 };
-const closure = z.enum(CLOSURES);
+const closure = z.enum(REVERSAL_PROOFS);
 
 export const SAGA_OBSERVATIONS = [
-  kind(
+  traceLineSchema(
     'saga.started',
     'The first line about a saga: its steps that have an effect, and the steps that each of them depends on. A `conditional` step may be left out. `provider`: the service that remembers its keys; `forgetsKeysAfterMs`: for how long after the first call under each.',
     {
@@ -89,80 +89,88 @@ export const SAGA_OBSERVATIONS = [
       separatesDuties: z.boolean().optional(),
     },
   ),
-  kind('journal.appended', 'An entry about a step was added to the journal. `intent`: the call will follow.', {
-    entry: z.enum(['intent', 'committed', 'failed', 'unknown', 'compensated']),
-  }),
-  kind('journal.lost', 'Oracle: a journal entry is gone or has changed.', {}),
-  kind('step.called', 'The orchestrator asks for a step, under an idempotency key.', { key: id }),
-  kind(
+  traceLineSchema(
+    'journal.appended',
+    'An entry about a step was added to the journal. `intent`: the call will follow.',
+    {
+      entry: z.enum(['intent', 'committed', 'failed', 'unknown', 'compensated']),
+    },
+  ),
+  traceLineSchema('journal.lost', 'Oracle: a journal entry is gone or has changed.', {}),
+  traceLineSchema('step.called', 'The orchestrator asks for a step, under an idempotency key.', { key: id }),
+  traceLineSchema(
     'step.answered',
     'The answer to a call reached the orchestrator. `in part`: some sinks of a composite have posted, and the others never will. `error`: 500, 502 or 504, so the effect is unknown; `stored`: the provider gives this answer to every call under the key. `busy`: an earlier call under the key is still running. `throttled`: 429, this call was not carried out. `retryAfterMs`: its Retry-After.',
     { outcome: z.enum(['ok', 'failed', 'in part', ...INDEFINITE_OUTCOMES]), ...answer },
   ),
-  kind(
+  traceLineSchema(
     'key.forgotten',
     'The time for which the provider remembers a key of a step, or of its inverse, is over: a call under it acts again.',
     { key: id },
   ),
-  kind(
+  traceLineSchema(
     'step.timed.out',
     'No answer in time: the step was not received, or not carried out, or carried out (SAGA-48).',
     {},
   ),
-  kind(
+  traceLineSchema(
     'step.committed',
     'Oracle: the step took effect in the world. `isPart`: at some sinks of a composite, and never at the others.',
     { isPart: z.boolean().optional() },
   ),
-  kind(
+  traceLineSchema(
     'step.resolved',
     'The answer to a status query about a step. `absent`: it has had no effect and never will. "Not found" is `unknown` if the request may still be on its way (AMB-S02).',
     { status: z.enum(['committed', 'absent', 'unknown']) },
   ),
-  kind('inverse.permitted', 'A person, or a rule of the workflow, permits the inverse of a step (SAGA-63).', {
-    by: id.optional(),
-  }),
-  kind(
+  traceLineSchema(
+    'inverse.permitted',
+    'A person, or a rule of the workflow, permits the inverse of a step (SAGA-63).',
+    {
+      by: id.optional(),
+    },
+  ),
+  traceLineSchema(
     'inverse.called',
     'The orchestrator asks for the inverse of a step, under an idempotency key. `version`: that of the workflow whose rules it follows.',
     { key: id, version: id.optional() },
   ),
-  kind(
+  traceLineSchema(
     'inverse.answered',
     'The answer to the call of an inverse; it proves no effect (SAGA-66). `bounced`, with `failed`: an inverse that was confirmed has been taken back for good, and the effect stands again. The other members are those of `step.answered`.',
     { outcome: z.enum(['ok', 'failed', ...INDEFINITE_OUTCOMES]), ...answer, bounced: z.boolean().optional() },
   ),
-  kind(
+  traceLineSchema(
     'inverse.committed',
     "Oracle: an inverse took effect in the world. `percent`: how much of the step's effect it reverses; if absent, all of it. `expired`: no inverse has done that, but the step was a hold that has expired.",
     { percent: z.int().min(1).max(100).optional(), expired: z.boolean().optional() },
   ),
-  kind(
+  traceLineSchema(
     'inverse.proved',
     "Others show that an inverse is done. `contained`: receipts of compensation acts that cover whatever a composite has posted. `discharged`: another organization's acknowledgment, or its declaration that nothing was committed.",
     { closure },
   ),
-  kind(
+  traceLineSchema(
     'target.changed',
     'Oracle: the target of a step has left the state in which its inverse applies, or the time for the inverse is over.',
     {},
   ),
-  kind('saga.reconciled', 'Authoritative systems were read again, and the business invariants evaluated.', {
+  traceLineSchema('saga.reconciled', 'Authoritative systems were read again, and the business invariants evaluated.', {
     holds: z.boolean(),
   }),
-  kind(
+  traceLineSchema(
     'residual.accepted',
     'An authorized owner accepts what remains: the effect of `child`, or all remaining effects if no step is named.',
     {},
   ),
-  kind(
+  traceLineSchema(
     'manual.action',
     'A person decides or does something about a saga. `authority`: what permits it; `evidence`: what it rests on; `expires`: the time after which that authority no longer counts.',
     { by: id.optional(), authority: id.optional(), evidence: id.optional(), expires: z.int().min(0).optional() },
   ),
-  kind('saga.escalated', 'The saga was handed to a person, together with what is unknown about it.', {}),
-  kind('saga.closed', 'The orchestrator reports the saga as closed.', { state: z.enum(SAGA_ENDS) }),
-  kind(
+  traceLineSchema('saga.escalated', 'The saga was handed to a person, together with what is unknown about it.', {}),
+  traceLineSchema('saga.closed', 'The orchestrator reports the saga as closed.', { state: z.enum(SAGA_ENDS) }),
+  traceLineSchema(
     'saga.ended',
     'The end of the trace of a saga; `quiet`: every party was up, and nothing was under way any more.',
     { quiet: z.boolean() },

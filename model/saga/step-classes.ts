@@ -19,7 +19,7 @@ interface ClassRow {
   readonly hasInverse: boolean;
 }
 
-export const CLASSES: Readonly<Record<StepClass, ClassRow>> = {
+export const STEP_CLASS_REQUIREMENTS: Readonly<Record<StepClass, ClassRow>> = {
   'read-only': { record: ['source', 'observed_version'], clause: 'SAGA-13', hasInverse: false },
   tentative: { record: ['hold_id', 'hold_deadline'], clause: 'SAGA-14', hasInverse: true },
   'idempotent write': { record: ['key', 'resulting_version'], clause: 'SAGA-15', hasInverse: true },

@@ -4,7 +4,7 @@
  * with its clause.
  */
 import * as z from 'zod';
-import { bySchema, readDocument } from '../files/document.ts';
+import { readDocument, readerFromSchema } from '../files/document.ts';
 import { LIMITS, type Parsed } from '../input.ts';
 import { SAGA_ENDS } from './observations.ts';
 import { STEP_CLASSES } from './step-classes.ts';
@@ -137,7 +137,7 @@ export function readWorkflowDocument(bytes: Uint8Array): Parsed<WorkflowDocument
   return readDocument(bytes, {
     name: 'workflow document',
     kind: /^workflow$/,
-    read: bySchema(workflowSchema),
+    read: readerFromSchema(workflowSchema),
     namesLines: true,
   });
 }

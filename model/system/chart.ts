@@ -8,9 +8,9 @@
  */
 
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import { isHandledBy } from '../machine/handlers.ts';
-import { misspeltName, nearestText } from '../nearest-name.ts';
-import type { Sends } from './messages.ts';
+import { handlerMatchesEvent } from '../machine/handlers.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../nearest-name.ts';
+import type { DeclaredSend } from './messages.ts';
 
 /** The event that a party gets when it restarts after a crash. */
 export const RESTART = 'RESTART';
@@ -55,7 +55,7 @@ export function namedTransitions(
 interface BuiltIn {
   readonly type?: string;
   /** What our own `send` or `reply` sends. */
-  readonly sends?: Sends;
+  readonly sends?: DeclaredSend;
   /** The event of `raise`, whose options are `id` and `delay`. */
   readonly event?: unknown;
   readonly id?: string;
@@ -106,13 +106,13 @@ export class Chart {
   readonly tags: ReadonlySet<string>;
   /** Each handler by its event, which may be a wildcard, with a state that has it. XState's own events are left out. */
   readonly handlers = new Map<string, AnyStateNode>();
-  readonly sends: readonly Sends[];
+  readonly sends: readonly DeclaredSend[];
   /** The types of the events that the machine raises for itself. */
   readonly raises: readonly string[];
   /** The raised events that have a delay. They come by a timer, and so begin a step of their own. */
   readonly delayedRaises: readonly string[];
   /** The source of the actions that decide at run time what they do. */
-  readonly computed: readonly string[];
+  readonly computedActionSources: readonly string[];
   readonly paths: readonly string[];
   /** The fields that stand in an `assign({ … })`. */
   readonly assignedFields: readonly string[];
@@ -138,13 +138,13 @@ export class Chart {
     const raised = this.actions.filter(({ type }) => type === 'xstate.raise').map(({ event }) => event);
     this.raises = raised.flatMap((event) => nameOf(event) ?? []).filter((type) => !type.startsWith('xstate.'));
     this.delayedRaises = this.actions.flatMap(({ event, delay }) => (delay === undefined ? [] : (nameOf(event) ?? [])));
-    this.computed = [...this.actions.map(({ collect }) => collect), ...raised].flatMap((each) =>
+    this.computedActionSources = [...this.actions.map(({ collect }) => collect), ...raised].flatMap((each) =>
       typeof each === 'function' ? [String(each)] : [],
     );
   }
 
   hasHandlerFor(type: string): boolean {
-    return this.handlers.has(type) || [...this.handlers.keys()].some((handler) => isHandledBy(handler, type));
+    return this.handlers.has(type) || [...this.handlers.keys()].some((handler) => handlerMatchesEvent(handler, type));
   }
 
   /** False only if no step can send a message. */
@@ -173,36 +173,38 @@ export class Chart {
    * Returns the first reason why the machine cannot be run, such as a misspelt field. XState ignores most of these
    * silently.
    */
-  defect(): string | undefined {
+  whyNotRunnable(): string | undefined {
     const { actions, guards, delays } = this.machine.implementations;
     const lacks = (what: string, name: string, known: object, node: AnyStateNode): string[] =>
       Object.hasOwn(known, name)
         ? []
         : [
-            `${pathOf(node)} names the ${what} "${name}", which setup() lacks: ${nearestText(name, Object.keys(known))}`,
+            `${pathOf(node)} names the ${what} "${name}", which setup() lacks: ${nearestNameAdvice(name, Object.keys(known))}`,
           ];
     const timers = this.actions.flatMap(({ id }) => id ?? []);
     const [first] = this.nodes.flatMap((node) => [
       ...Object.keys(node.config).flatMap((field) => {
-        const meant = STATE_FIELDS.includes(field) ? undefined : misspeltName(field, STATE_FIELDS);
+        const meant = STATE_FIELDS.includes(field) ? undefined : intendedNameIfTypo(field, STATE_FIELDS);
         return meant === undefined ? [] : [`${pathOf(node)} has "${field}", which XState ignores: write "${meant}"`];
       }),
       ...transitionsOf(node).flatMap((transition) => [
         ...Object.keys(transition)
           .filter((field) => !TRANSITION_FIELDS.includes(field))
-          .map((field) => `a transition of ${pathOf(node)} has "${field}": ${nearestText(field, TRANSITION_FIELDS)}`),
+          .map(
+            (field) => `a transition of ${pathOf(node)} has "${field}": ${nearestNameAdvice(field, TRANSITION_FIELDS)}`,
+          ),
         ...guardNames(transition.guard).flatMap((name) => lacks('guard', name, guards, node)),
       ]),
       ...actionsIn(node).flatMap((reference) => {
         const { type = '', delay, sendId } = actionOf(this.machine, reference) ?? {};
         // The action cancels a timer that no action starts, and no computed action could start it either.
         const cancelsUnknownTimer =
-          typeof sendId === 'string' && !timers.includes(sendId) && this.computed.length === 0;
+          typeof sendId === 'string' && !timers.includes(sendId) && this.computedActionSources.length === 0;
         return [
           ...[nameOf(reference) ?? []].flat().flatMap((name) => lacks('action', name, actions, node)),
           ...(typeof delay === 'string' ? lacks('delay', delay, delays, node) : []),
           ...(cancelsUnknownTimer
-            ? [`${pathOf(node)} cancels the timer "${sendId}": ${nearestText(sendId, timers)}`]
+            ? [`${pathOf(node)} cancels the timer "${sendId}": ${nearestNameAdvice(sendId, timers)}`]
             : []),
           ...(type in ACTOR_ACTIONS ? [`${pathOf(node)} uses ${ACTOR_ACTIONS[type]}: use send() of messages()`] : []),
         ];

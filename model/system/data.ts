@@ -137,17 +137,19 @@ function haveSameEntries(
 }
 
 /** A copy in which every string and key that is in `names` is replaced. */
-export function renamed<Value>(value: Value, names: ReadonlyMap<string, string>): Value {
+export function withPartiesRenamed<Value>(value: Value, names: ReadonlyMap<string, string>): Value {
   if (typeof value === 'string') return (names.get(value) ?? value) as Value;
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((each) => renamed(each, names)) as Value;
+  if (Array.isArray(value)) return value.map((each) => withPartiesRenamed(each, names)) as Value;
   if (value instanceof Set) {
     const copy = new Set<unknown>();
-    for (const member of value) copy.add(renamed(member, names));
+    for (const member of value) copy.add(withPartiesRenamed(member, names));
     return copy as Value;
   }
   const entries = value instanceof Map ? [...value] : Object.entries(value);
-  const copies = entries.map(([key, each]) => [renamed(key, names), renamed(each, names)] as const);
+  const copies = entries.map(
+    ([key, each]) => [withPartiesRenamed(key, names), withPartiesRenamed(each, names)] as const,
+  );
   /** If two keys get the same name, the last entry wins. Which one that is must not depend on their old names. */
   const hasMergedKeys = new Set(copies.map(([key]) => key)).size < copies.length;
   if (hasMergedKeys) sorted(copies, ([, each]) => dataText(each));
@@ -165,9 +167,9 @@ const READ_ONLY = { set: refusing('add', 'delete', 'clear'), map: refusing('set'
 export type Arrange = <Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[];
 
 /** A frozen deep copy, with each Set, Map and object in the order that `arrange` gives, or else in its own order. */
-export function arranged<Value>(value: Value, arrange: Arrange | undefined): Value {
+export function frozenCopyInOrder<Value>(value: Value, arrange: Arrange | undefined): Value {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return Object.freeze(value.map((each) => arranged(each, arrange))) as Value;
+  if (Array.isArray(value)) return Object.freeze(value.map((each) => frozenCopyInOrder(each, arrange))) as Value;
   const made = value instanceof Set ? arrangedSet(value, arrange) : arrangedEntries(value, arrange);
   if (arrange === undefined) ORDERED.add(made);
   return made as Value;
@@ -176,14 +178,16 @@ export function arranged<Value>(value: Value, arrange: Arrange | undefined): Val
 function arrangedSet(set: ReadonlySet<unknown>, arrange: Arrange | undefined): object {
   const given = [...set];
   const made = new Set<unknown>();
-  for (const member of arrange?.(given, (each) => each) ?? given) made.add(arranged(member, arrange));
+  for (const member of arrange?.(given, (each) => each) ?? given) made.add(frozenCopyInOrder(member, arrange));
   return Object.defineProperties(made, READ_ONLY.set);
 }
 
 function arrangedEntries(value: object, arrange: Arrange | undefined): object {
   const given: [unknown, unknown][] = value instanceof Map ? [...value] : Object.entries(value);
   const inOrder = arrange?.(given, ([key]) => key) ?? given;
-  const entries = inOrder.map(([key, each]) => [arranged(key, arrange), arranged(each, arrange)] as const);
+  const entries = inOrder.map(
+    ([key, each]) => [frozenCopyInOrder(key, arrange), frozenCopyInOrder(each, arrange)] as const,
+  );
   if (value instanceof Map) return Object.defineProperties(new Map(entries), READ_ONLY.map);
   return Object.freeze(Object.fromEntries(entries));
 }
@@ -192,8 +196,8 @@ function arrangedEntries(value: object, arrange: Arrange | undefined): object {
  * A copy that cannot be changed, since many states share it. Unless their order counts, Sets, Maps and keys are sorted,
  * so that equal data is also walked through in the same order.
  */
-export const sealed = <Value>(value: Value, keepsOrder = false): Value =>
-  arranged(value, keepsOrder ? undefined : sortedBy);
+export const frozenDataCopy = <Value>(value: Value, keepsOrder = false): Value =>
+  frozenCopyInOrder(value, keepsOrder ? undefined : sortedBy);
 
 function sortedBy<Item>(items: Item[], keyOf: (item: Item) => unknown): Item[] {
   const text = (item: Item): string => {

@@ -5,8 +5,8 @@
  */
 
 import type { AnyStateMachine, ContextFrom, EventFromLogic, InputFrom, SnapshotFrom } from 'xstate';
-import { placeOfCall, surplusArguments, withoutSurplus, withWarning } from '../machine/surplus.ts';
-import { builtWith, type ParameterValues } from './parameters.ts';
+import { callLineText, refusingSurplusArguments, surplusArguments, withWarning } from '../machine/surplus.ts';
+import { buildWithParameters, type ParameterValues } from './parameters.ts';
 
 /** A party as a property sees it. */
 export type PartyState<Machine extends AnyStateMachine> = Pick<
@@ -154,7 +154,7 @@ export interface SystemDefinition<Roles extends Machines = Machines> {
  *   properties: { ends: eventually(({ worker }) => worker.every((each) => each.matches('done')), 'the work ends') },
  * });
  */
-export const defineSystem = withoutSurplus(
+export const defineSystem = refusingSurplusArguments(
   'defineSystem',
   <Roles extends Machines>(definition: SystemDefinition<Roles>): SystemDefinition<Roles> => definition,
 );
@@ -163,12 +163,12 @@ export const defineSystem = withoutSurplus(
 type Widened<Defaults> = { readonly [Name in keyof Defaults]: Defaults[Name] extends boolean ? boolean : number };
 
 /** A system with parameters, which `--set nodes=4` changes. `build` gets their values, and returns what `defineSystem` returns. */
-export const withParameters = withoutSurplus(
+export const withParameters = refusingSurplusArguments(
   'withParameters',
   <Defaults extends ParameterValues, Definition extends { readonly roles: object }>(
     defaults: Defaults,
     build: (values: Widened<Defaults>) => Definition,
-  ): Definition => builtWith(defaults, build as (values: ParameterValues) => Definition) as Definition,
+  ): Definition => buildWithParameters(defaults, build as (values: ParameterValues) => Definition) as Definition,
 );
 
 type Holds<State> = (state: State) => boolean;
@@ -203,7 +203,7 @@ function stateProperty<State>(kind: 'always' | 'sometimes', given: readonly unkn
   const all: Holds<State> = (state) => further.reduce((answer, holds) => answer && holds(state), first(state));
   const made = property(further.length === 0 ? first : all, { kind }, texts.length === 0 ? undefined : texts.join(' '));
   if (further.length === 0 && texts.length <= 1) return made;
-  const call = `${kind}()${placeOfCall(kind === 'always' ? always : sometimes)}`;
+  const call = `${kind}()${callLineText(kind === 'always' ? always : sometimes)}`;
   const surplus = further.length === 0 ? 'texts, which are joined' : 'conditions, which must all hold';
   return withWarning(made, `${call} is given several ${surplus}: write them as one`);
 }

@@ -4,7 +4,7 @@
  */
 
 import { type ActionFunction, type EventObject, emit, type MachineContext, type ParameterizedObject } from 'xstate';
-import { isInStep } from '../machine/ambient.ts';
+import { isComputingStep } from '../machine/ambient.ts';
 import { warningOfSurplusData, withWarning } from '../machine/surplus.ts';
 import type { PartyEvent } from './model.ts';
 
@@ -63,14 +63,14 @@ export interface Messages<Events extends Record<keyof Events, EventObject>> {
 }
 
 /** What a sending action emits. */
-export interface Sending {
+export interface EmittedSend {
   readonly type: 'send';
   readonly to: readonly string[];
   readonly event: PartyEvent;
 }
 
 /** What is known of a sending action without running it. `to` is undefined if it is computed. */
-export interface Sends {
+export interface DeclaredSend {
   readonly message: string;
   readonly to: string | undefined;
 }
@@ -80,7 +80,7 @@ type Given = Arguments<unknown, PartyEvent>;
 function send(to: string | ((given: Given) => Addressees), message: string, data?: object): object {
   if (typeof message !== 'string')
     throw new TypeError("a message is given by its type and its data: send('role', 'TYPE', data), reply('TYPE', data)");
-  const action = emit((given: Given): Sending => {
+  const action = emit((given: Given): EmittedSend => {
     const addressees = (typeof to === 'function' ? to(given) : to) ?? [];
     const fields = { ...(typeof data === 'function' ? data(given) : data) };
     /** A whole message that is passed on gets a new sender. */
@@ -88,11 +88,11 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
     const event = { ...fields, type: message };
     return { type: 'send', to: typeof addressees === 'string' ? [addressees] : [...addressees], event };
   });
-  const sends: Sends = { message, to: typeof to === 'string' ? to : undefined };
+  const sends: DeclaredSend = { message, to: typeof to === 'string' ? to : undefined };
   Object.assign(action, { sends });
   const isUsableData = data === undefined || data === null || Object(data) === data;
   // Warnings are collected from the definition. An action that is made during a step is not in it, and so gets none.
-  if (isUsableData || isInStep()) return action;
+  if (isUsableData || isComputingStep()) return action;
   return withWarning(action, `the data of ${message} is no object, so it does not arrive: write { value: … }`);
 }
 
@@ -100,10 +100,10 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
  * The prover of the built-in two-phase commit must know whether a machine reads the field `from`. It therefore also puts the sender under this key,
  * where `reply` finds it without such a read.
  */
-export const FOR_REPLY = Symbol.for('composite-finality/sender');
+export const SENDER_KEY_FOR_REPLY = Symbol.for('composite-finality/sender');
 
 function senderOf({ event }: Given): string {
-  const sender: unknown = Reflect.get(event, FOR_REPLY) ?? event.from;
+  const sender: unknown = Reflect.get(event, SENDER_KEY_FOR_REPLY) ?? event.from;
   if (typeof sender === 'string') return sender;
   throw new TypeError(`reply() needs a message to answer, and ${event.type} has no sender: use send()`);
 }

@@ -130,7 +130,7 @@ export interface Behaviour<State = unknown> {
 export type RestingStatus = 'finished' | 'idle' | 'waiting' | 'unknown';
 
 /** Tells a party that may stay in its state for ever from one that is in a deadlock. */
-export interface Ends {
+export interface DeadlockCriteria {
   restOf(view: StateView): RestingStatus;
   /** False if `restOf` is always `unknown`. */
   readonly isKnown: boolean;
@@ -152,7 +152,7 @@ export interface ModelledParty {
   /** The party only watches the others, and has no influence on a run. Observers come last in `Model.parties`. */
   readonly isObserver?: true;
   /** Says in which states the party may stay for ever, for the check of deadlocks. */
-  readonly ends?: Ends;
+  readonly ends?: DeadlockCriteria;
 }
 
 export interface PartyView extends StateView {
@@ -225,7 +225,7 @@ export interface ModelNetwork {
 }
 
 /** The default of `capacity`. */
-export const usualCapacity = (order: ModelNetwork['order']): number => (order === 'fifo' ? 4 : 2);
+export const defaultNetworkCapacity = (order: ModelNetwork['order']): number => (order === 'fifo' ? 4 : 2);
 
 /** Without an order there is no older message, so `redelivers` means the same as `repeats`. */
 export const repeatsOf = (
@@ -273,7 +273,7 @@ export interface Time {
 }
 
 /** A handler that no step has triggered. */
-export interface IdleHandler {
+export interface UntriggeredHandler {
   readonly role: string;
   /** The state and the event, as in `waiting on ACCEPT`. */
   readonly name: string;
@@ -304,11 +304,11 @@ export interface Model {
   /** What the steps so far have shown that a verdict does not cover. */
   readonly warnings?: () => readonly ModelNote[];
   /** The handlers that no step so far has triggered, except those that the author has listed as `unreachable`. */
-  readonly idleHandlers?: () => readonly IdleHandler[];
+  readonly idleHandlers?: () => readonly UntriggeredHandler[];
   /** The same system with one more fault each. A model is undefined if the system is refused under that fault. */
   readonly withFurtherFaults?: () => readonly { readonly fault: string; readonly model: () => Model | undefined }[];
   /** The same system, in which the events of these handlers may come at any time. Undefined if that one is refused. */
-  readonly withEventsOf?: (handlers: readonly IdleHandler[]) => Model | undefined;
+  readonly withEventsOf?: (handlers: readonly UntriggeredHandler[]) => Model | undefined;
   /** The strings and numbers in the author's definition. They serve as trial values when a condition is tested. */
   readonly literals?: () => readonly unknown[];
   /**
@@ -341,5 +341,5 @@ export class OrderMatters extends SystemRefused {
 }
 
 /** The names of the parties of a role. */
-export const idsOf = (role: string, { count }: { readonly count?: number | undefined }): readonly string[] =>
+export const partyIdsOfRole = (role: string, { count }: { readonly count?: number | undefined }): readonly string[] =>
   count === undefined ? [role] : Array.from({ length: count }, (_, index) => `${role} ${index + 1}`);

@@ -10,13 +10,13 @@
  *
  * For `{ a: Set{1, 2, 3}, b: Set{4, 5} }` the variants are 321 54, 123 54, 231 54, 132 45, 312 45 and 213 54.
  */
-import { type Arrange, arranged } from './data.ts';
+import { type Arrange, frozenCopyInOrder } from './data.ts';
 
 /** A quick test takes every object to have at most so many keys, which saves variants. */
 const KEYS_IN_QUICK_TEST = 3;
 
 /** The number of variants of `fields`. It is 0 if no collection has more than one item. */
-export function otherOrders(fields: object, isThorough: boolean): number {
+export function countOfOtherOrders(fields: object, isThorough: boolean): number {
   const rotations = countOfRotations(fields, isThorough ? Number.POSITIVE_INFINITY : KEYS_IN_QUICK_TEST);
   return rotations === 0 ? 0 : rotations + countOfPartialReversals(fields);
 }
@@ -24,7 +24,9 @@ export function otherOrders(fields: object, isThorough: boolean): number {
 /** The same fields, with their collections in the order of one variant. */
 export function reorderedFields<Fields extends object>(fields: Fields, variant: number): Fields {
   const arrange = arrangementOf(variant, countOfPartialReversals(fields));
-  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, arranged(value, arrange)])) as Fields;
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [name, frozenCopyInOrder(value, arrange)]),
+  ) as Fields;
 }
 
 const FIRST_PARTIAL_REVERSAL = 2;

@@ -4,7 +4,7 @@
  * as `--set nodes=4`.
  */
 import { isObject, type Parsed, parsed, refused } from '../input.ts';
-import { nearestText } from '../nearest-name.ts';
+import { nearestNameAdvice } from '../nearest-name.ts';
 
 export type ParameterValues = Readonly<Record<string, number | boolean>>;
 
@@ -42,7 +42,7 @@ const declaredOnly = (values: ParameterValues): ParameterValues =>
   new Proxy(Object.freeze({ ...values }), {
     get(target, name): unknown {
       if (typeof name === 'symbol' || name in target || name === 'toJSON') return Reflect.get(target, name);
-      throw new TypeError(`there is no parameter "${name}": ${nearestText(name, Object.keys(target))}`);
+      throw new TypeError(`there is no parameter "${name}": ${nearestNameAdvice(name, Object.keys(target))}`);
     },
   });
 
@@ -50,7 +50,7 @@ const declaredOnly = (values: ParameterValues): ParameterValues =>
  * Builds the definition for these values. The values and `build` are kept in a field that is not enumerable. So a copy
  * made by spreading loses them, as it must: building that copy again would undo what was changed in it.
  */
-export function builtWith(values: ParameterValues, build: Builder): object {
+export function buildWithParameters(values: ParameterValues, build: Builder): object {
   if (!isObject(values) || typeof build !== 'function')
     throw new TypeError('write withParameters({ nodes: 3 }, ({ nodes }) => defineSystem({ … }))');
   checkDeclaration(values);
@@ -73,7 +73,7 @@ export const settingsOf = (definition: unknown): readonly string[] =>
 export const nameInSetting = (setting: string): string => setting.replace(/=.*/s, '');
 
 /** The values of all parameters after these settings. */
-export function valuesAfter(settings: readonly string[], defaults: ParameterValues): Parsed<ParameterValues> {
+export function parameterValuesAfter(settings: readonly string[], defaults: ParameterValues): Parsed<ParameterValues> {
   const values = { ...defaults };
   const names = settings.map(nameInSetting);
   for (const [index, setting] of settings.entries()) {
@@ -86,7 +86,7 @@ export function valuesAfter(settings: readonly string[], defaults: ParameterValu
         'see "Parameters" in docs/extras/own-models/own-systems.md',
       );
     if (!Object.hasOwn(defaults, name))
-      return refused(setting, `the system has no parameter "${name}"`, nearestText(name, Object.keys(defaults)));
+      return refused(setting, `the system has no parameter "${name}"`, nearestNameAdvice(name, Object.keys(defaults)));
     if (names.indexOf(name) < index) return refused(setting, `"${name}" is set twice`, 'leave one of them out');
     const isFlag = typeof defaults[name] === 'boolean';
     const isValid = isFlag ? text === 'true' || text === 'false' : WHOLE_NUMBER.test(text);
@@ -102,7 +102,7 @@ export function valuesAfter(settings: readonly string[], defaults: ParameterValu
 }
 
 /** The same system with other values. It throws what the author's function throws. */
-export function rebuiltWith(definition: unknown, values: ParameterValues): unknown {
+export function rebuildWithParameters(definition: unknown, values: ParameterValues): unknown {
   const parameterised = parameterisedOf(definition);
-  return parameterised === undefined ? definition : builtWith(values, parameterised.build);
+  return parameterised === undefined ? definition : buildWithParameters(values, parameterised.build);
 }

@@ -21,14 +21,14 @@ export interface AbstractObservation {
 }
 
 /** Returns the kind of child that an abstract observation is about, in the form that a monitor's step takes. */
-export function membershipOfAbout(about: AbstractObservation['about']): ChildMembership {
+export function toChildMembership(about: AbstractObservation['about']): ChildMembership {
   return about === 'composite' ? 'none' : about;
 }
 
 const fullObservations = new WeakMap<AbstractObservation, Observation>();
 
 /** Returns a full observation that a monitor's function can take, with placeholders in the omitted fields. */
-export function observationOf(abstracted: AbstractObservation): Observation {
+export function withPlaceholderFields(abstracted: AbstractObservation): Observation {
   const known = fullObservations.get(abstracted);
   if (known !== undefined) return known;
   const { role, body, about, party = role, child = 'child' } = abstracted;

@@ -4,8 +4,8 @@
  * function computes each transition when it is first needed, and the table remembers the result.
  */
 import { ABSENT, IntMap } from '../int-tables.ts';
-import { looksAt, type Monitor, type MonitorSettings, type Property } from '../property.ts';
-import { type AbstractObservation, membershipOfAbout, observationOf } from './abstract-observation.ts';
+import { type Monitor, type MonitorSettings, type Property, readsObservation } from '../property.ts';
+import { type AbstractObservation, toChildMembership, withPlaceholderFields } from './abstract-observation.ts';
 import {
   MAX_GLOBAL_STATES,
   MAX_LOCAL_STATES,
@@ -60,7 +60,9 @@ export class CompiledMonitor {
 
   /** Gives a new observation an id that is valid only for this monitor. The caller keeps that id for `step`. */
   addObservation({ body, about }: AbstractObservation): number {
-    return looksAt(this.property, body.type, membershipOfAbout(about)) ? this.observationCount++ : IGNORED_OBSERVATION;
+    return readsObservation(this.property, body.type, toChildMembership(about))
+      ? this.observationCount++
+      : IGNORED_OBSERVATION;
   }
 
   /** `observationId` is what `addObservation` has returned for `observation`. The observation itself is read only if the transition is new. */
@@ -81,8 +83,8 @@ export class CompiledMonitor {
     const step = this.monitor.step(
       globalState,
       localState,
-      observationOf(observation),
-      membershipOfAbout(observation.about),
+      withPlaceholderFields(observation),
+      toChildMembership(observation.about),
     );
     const nextLocal = step.child === localState ? local : this.locals.numberOf(step.child);
     const nextGlobal = step.whole === globalState ? global : this.globals.numberOf(step.whole);

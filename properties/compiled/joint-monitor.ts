@@ -6,11 +6,17 @@
  * The joint monitor does not keep a current state. Its caller does, with one global state for each composite and one local state for
  * each child.
  */
-import { isInScope } from '../property.ts';
-import { type AbstractObservation, membershipOfAbout } from './abstract-observation.ts';
+import { followsChild } from '../property.ts';
+import { type AbstractObservation, toChildMembership } from './abstract-observation.ts';
 import { type CompiledMonitor, IGNORED_OBSERVATION } from './compiled-monitor.ts';
 import { type JointTransition, JointTransitions, NOT_FOUND } from './joint-transitions.ts';
-import { EMPTY_KEY, type JointVerdict, JointVerdictTable, NO_JOINT_VERDICT, withVerdicts } from './joint-verdicts.ts';
+import {
+  EMPTY_KEY,
+  type JointVerdict,
+  JointVerdictTable,
+  keyWithVerdictFlags,
+  NO_JOINT_VERDICT,
+} from './joint-verdicts.ts';
 import { flagsOf, nextGlobal, nextLocal, VIOLATED } from './monitor-transition.ts';
 import {
   GLOBAL_SLOT,
@@ -163,7 +169,7 @@ export class JointMonitor {
         localVector[monitorIndex] = nextLocal(transition);
         hasLocalChanged = true;
       }
-      verdictKey = withVerdicts(verdictKey, monitorIndex, flags);
+      verdictKey = keyWithVerdictFlags(verdictKey, monitorIndex, flags);
     }
     const localAfter = hasLocalChanged ? this.locals.numberOfBuffer() : local;
     const globalAfter = hasGlobalChanged ? this.globals.numberOfBuffer() : global;
@@ -174,7 +180,7 @@ export class JointMonitor {
   private readersOf(observationId: number, observation: AbstractObservation): readonly Reader[] {
     this.readersByObservationId[observationId] ??= this.monitors.flatMap((monitor, monitorIndex) => {
       const ownId = monitor.addObservation(observation);
-      const hasLocalState = isInScope(monitor.property, membershipOfAbout(observation.about));
+      const hasLocalState = followsChild(monitor.property, toChildMembership(observation.about));
       return ownId === IGNORED_OBSERVATION ? [] : [{ monitorIndex, ownId, hasLocalState }];
     });
     return this.readersByObservationId[observationId];

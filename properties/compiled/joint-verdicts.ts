@@ -21,7 +21,7 @@ export const NO_JOINT_VERDICT = 0;
 export type JointVerdictKey = string;
 export const EMPTY_KEY: JointVerdictKey = '';
 
-export const withVerdicts = (key: JointVerdictKey, monitor: number, flags: VerdictFlags): JointVerdictKey =>
+export const keyWithVerdictFlags = (key: JointVerdictKey, monitor: number, flags: VerdictFlags): JointVerdictKey =>
   flags === 0 ? key : key + String.fromCharCode(monitor, flags);
 
 export class JointVerdictTable {

@@ -8,7 +8,7 @@
 import type { Decision } from '../../model/names.ts';
 import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { defineProperty, type MonitorStep } from '../property.ts';
-import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
+import { decisionProvenBy, isOfSecondRegister, LOG_ANSWER_OBSERVATIONS } from './evidence.ts';
 
 interface GlobalState {
   /** This is the first decision that the trace has shown. */
@@ -73,7 +73,7 @@ function afterRequest(
 function afterAnswer(before: GlobalState, child: Child, answer: Observation): MonitorStep<GlobalState, Child> {
   const { role, party } = answer;
   const { decision, showsChanges, hasSecondRegister } = before;
-  const evidence = evidenceOf(answer);
+  const evidence = decisionProvenBy(answer);
   const wasLate = role === 'child' ? child.cas === 'late' : before.lateWriters.includes(party);
   const lateCasWins = answer.type === 'log.answered' && answer.outcome === 'won' && wasLate;
   const contradictsDecision = decision !== null && evidence !== undefined && evidence !== decision;
@@ -97,7 +97,7 @@ export const A1 = defineProperty<GlobalState, Child>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'the log is asked again after a decision is known',
-  observes: [...EVIDENCE_TYPES, 'log.invoked', 'log.effective'],
+  observes: [...LOG_ANSWER_OBSERVATIONS, 'log.invoked', 'log.effective'],
   monitor: () => ({
     whole: { decision: null, showsChanges: false, hasSecondRegister: false, lateWriters: [], unansweredWriters: [] },
     child: { cas: 'none' },
@@ -108,5 +108,5 @@ export const A1 = defineProperty<GlobalState, Child>({
     },
   }),
   counterpart: (violating, earlier) =>
-    earlier.type === 'log.effective' || (evidenceOf(earlier) !== undefined && earlier.party !== violating.party),
+    earlier.type === 'log.effective' || (decisionProvenBy(earlier) !== undefined && earlier.party !== violating.party),
 });

@@ -4,7 +4,7 @@
  */
 import type { Decision } from '../../model/names.ts';
 import { defineProperty } from '../property.ts';
-import { EVIDENCE_TYPES, evidenceOf } from './evidence.ts';
+import { decisionProvenBy, LOG_ANSWER_OBSERVATIONS } from './evidence.ts';
 
 export const A2 = defineProperty<Decision | null, null>({
   id: 'A2',
@@ -14,12 +14,12 @@ export const A2 = defineProperty<Decision | null, null>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'a second non-empty answer is given',
-  observes: [...EVIDENCE_TYPES],
+  observes: [...LOG_ANSWER_OBSERVATIONS],
   monitor: () => ({
     whole: null,
     child: null,
     step(whole, child, observation) {
-      const evidence = evidenceOf(observation);
+      const evidence = decisionProvenBy(observation);
       if (evidence === undefined) return { whole, child };
       return {
         whole: whole ?? evidence,
@@ -30,7 +30,7 @@ export const A2 = defineProperty<Decision | null, null>({
     },
   }),
   counterpart: (violating, earlier) => {
-    const other = evidenceOf(earlier);
-    return other !== undefined && other !== evidenceOf(violating);
+    const other = decisionProvenBy(earlier);
+    return other !== undefined && other !== decisionProvenBy(violating);
   },
 });

@@ -13,8 +13,8 @@ import {
   type TraceSource,
 } from '../property.ts';
 import { logHolds } from './known-log.ts';
-import { type ChildFacts, NEW_CHILD } from './promise.ts';
-import { EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
+import { type ChildFacts, INITIAL_CHILD_FACTS } from './promise.ts';
+import { countThatWillNotPost, EMPTY_TALLY, TALLY_OBSERVATIONS, type Tally, tallyAfter } from './tally.ts';
 import { hasNoLog } from './without-log.ts';
 
 interface GlobalState {
@@ -65,7 +65,7 @@ export const CLOSE = defineProperty<GlobalState, Child>({
   scope: 'required',
   exercisedWhen: 'a run with a fault goes quiet, a coordinator is up, and the composite has ended',
   observes: [
-    ...TALLY_TYPES,
+    ...TALLY_OBSERVATIONS,
     'decision.sent',
     'compensation.issued',
     'compensation.answered',
@@ -87,7 +87,7 @@ export const CLOSE = defineProperty<GlobalState, Child>({
       doneCompensations: 0,
       hasAlerted: false,
     },
-    child: { facts: NEW_CHILD, decision: 'not owed', compensation: 'none', answeredAttempt: 0 },
+    child: { facts: INITIAL_CHILD_FACTS, decision: 'not owed', compensation: 'none', answeredAttempt: 0 },
     step(whole, child, observation, membership) {
       switch (observation.type) {
         case 'receipt': {
@@ -152,7 +152,7 @@ function dueReceipts(whole: GlobalState, { readings }: MonitorSettings): readonl
   if (logHolds(log, 'COMMIT') !== 'yes') return [];
   /** One reading calls every success EFFECTUATED, also that of a mere quorum. Otherwise `tally.outcome` is the state that reports success. */
   if (posted >= needed) return [[readings.quorum_outcome === 'effectuated' ? 'EFFECTUATED' : tally.outcome]];
-  const hasEndedInPart = tally.cannotPost > 0 && posted + givenUp(tally) === required;
+  const hasEndedInPart = tally.cannotPost > 0 && posted + countThatWillNotPost(tally) === required;
   return hasEndedInPart ? dueAfterSplit(whole) : [];
 }
 

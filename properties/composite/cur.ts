@@ -7,7 +7,7 @@
 import type { Observation } from '../../model/observation.ts';
 import { STALE_HANDLE } from '../error-codes.ts';
 import { defineProperty, type MonitorStep } from '../property.ts';
-import { evidenceOf, isOfSecondRegister } from './evidence.ts';
+import { decisionProvenBy, isOfSecondRegister } from './evidence.ts';
 
 interface Child {
   /** Since the child's last answer, a prepare has arrived with a current handle, or with a stale one. */
@@ -116,7 +116,7 @@ function judgeAccess(before: GlobalState, child: Child, observation: Observation
   }
   const endsAccess = observation.type === 'log.answered';
   const earlyWriters = endsAccess ? before.earlyWriters.filter((other) => other !== party) : before.earlyWriters;
-  const evidence = evidenceOf(observation);
+  const evidence = decisionProvenBy(observation);
   const whole = { ...before, earlyWriters, isDecided: before.isDecided || evidence !== undefined };
   if (evidence === undefined || !before.isRevoked) return { whole, child };
   const hasWon = observation.type === 'log.answered' && observation.outcome === 'won';

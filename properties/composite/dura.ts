@@ -6,7 +6,7 @@
  * - The log has retired (cleaned up) the decision while a child with an open promise still needs it.
  */
 import { defineProperty } from '../property.ts';
-import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
+import { decisionProvenBy, isOfSecondRegister, LOG_ANSWER_OBSERVATIONS } from './evidence.ts';
 
 interface Child {
   readonly hasPromised: boolean;
@@ -37,7 +37,7 @@ export const DURA = defineProperty<GlobalState, Child>({
   scope: 'required',
   exercisedWhen: 'a child with an open promise restarts, or a log that holds a decision does',
   observes: [
-    ...EVIDENCE_TYPES,
+    ...LOG_ANSWER_OBSERVATIONS,
     'log.effective',
     'prepared',
     'posted',
@@ -86,7 +86,7 @@ export const DURA = defineProperty<GlobalState, Child>({
         /** What is left is an answer or a certificate of the log. */
         default: {
           const findsRetired = isAtChild && observation.type === 'log.answered' && observation.value === 'RETIRED';
-          const readsAbort = isAtChild && evidenceOf(observation) === 'ABORT';
+          const readsAbort = isAtChild && decisionProvenBy(observation) === 'ABORT';
           return {
             whole: whole.hasLogCrashed ? { ...whole, hasLogCrashed: false } : whole,
             child: readsAbort && child.hasPromised ? EXCUSED : child,

@@ -6,10 +6,13 @@
 import type { Decision } from '../../model/names.ts';
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 
-export const EVIDENCE_TYPES = ['log.answered', 'certificate.accepted'] as const satisfies readonly ObservationType[];
+export const LOG_ANSWER_OBSERVATIONS = [
+  'log.answered',
+  'certificate.accepted',
+] as const satisfies readonly ObservationType[];
 
 /** Returns the decision for which this observation gives its party evidence, if any. */
-export function evidenceOf(observation: Observation): Decision | undefined {
+export function decisionProvenBy(observation: Observation): Decision | undefined {
   const isAboutAnotherComposite = 'foreign' in observation && observation.foreign === true;
   if (isAboutAnotherComposite) return undefined;
   switch (observation.type) {
@@ -23,7 +26,7 @@ export function evidenceOf(observation: Observation): Decision | undefined {
 }
 
 /** Returns whether the log has answered with a value, which may be EMPTY. */
-export function logAnswered(observation: Observation): boolean {
+export function isLogAnswerWithValue(observation: Observation): boolean {
   return (
     observation.type === 'certificate.accepted' ||
     (observation.type === 'log.answered' &&

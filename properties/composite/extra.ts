@@ -6,8 +6,8 @@
  */
 import { minPostsOf, parseJoinRule } from '../../model/composite/join-rule.ts';
 import { type ChildMembership, defineProperty, type MonitorSettings, type MonitorStep } from '../property.ts';
-import { evidenceOf, isOfSecondRegister } from './evidence.ts';
-import { KNOWN_LOG_TYPES, revealsLog } from './known-log.ts';
+import { decisionProvenBy, isOfSecondRegister } from './evidence.ts';
+import { KNOWN_LOG_OBSERVATIONS, provesTraceCoversLog } from './known-log.ts';
 import { countRequired, countVoters } from './listed-children.ts';
 
 interface GlobalState {
@@ -38,12 +38,12 @@ export const EXTRA = defineProperty<GlobalState, Child>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'a child posts while COMMIT is recorded, or an optional child posts',
-  observes: [...KNOWN_LOG_TYPES, 'prepared', 'posted'],
+  observes: [...KNOWN_LOG_OBSERVATIONS, 'prepared', 'posted'],
   monitor: (settings) => ({
     whole: { required: null, requiredPosted: 0, votersNeeded: 0, votersPosted: 0, showsLog: false, commit: 'none' },
     child: { hasPosted: false },
     step(before, child, observation, membership) {
-      const whole = { ...before, showsLog: before.showsLog || revealsLog(observation, settings.witness) };
+      const whole = { ...before, showsLog: before.showsLog || provesTraceCoversLog(observation, settings.witness) };
       switch (observation.type) {
         case 'composite.issued': {
           if (whole.required !== null) return { whole, child };
@@ -66,7 +66,7 @@ export const EXTRA = defineProperty<GlobalState, Child>({
         case 'posted':
           return { ...withPost(whole, child, membership), ...verdictOnPost(whole, membership, settings) };
         default: {
-          const learnsCommit = whole.commit === 'none' && evidenceOf(observation) === 'COMMIT';
+          const learnsCommit = whole.commit === 'none' && decisionProvenBy(observation) === 'COMMIT';
           return { whole: learnsCommit ? { ...whole, commit: 'own' } : whole, child };
         }
       }

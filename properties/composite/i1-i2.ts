@@ -11,16 +11,22 @@
 import type { Decision } from '../../model/names.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { defineProperty, type Property, type TraceSource } from '../property.ts';
-import { evidenceOf } from './evidence.ts';
-import { KNOWN_LOG_TYPES } from './known-log.ts';
-import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, NEW_CHILD, promiseAfter } from './promise.ts';
+import { decisionProvenBy } from './evidence.ts';
+import { KNOWN_LOG_OBSERVATIONS } from './known-log.ts';
 import {
-  accessesAfter,
-  afterActWithoutRead,
-  childAccessesAfter,
+  CHILD_PHASE_OBSERVATIONS,
+  type ChildFacts,
+  INITIAL_CHILD_FACTS,
+  missingLineAboutLostReservations,
+  promiseAfter,
+} from './promise.ts';
+import {
+  deferVerdictOnMissingRead,
   provesDeferredViolation,
-  type ShownAccesses,
-  showsAccesses,
+  type ShownLogAccesses,
+  shownAccessesAfter,
+  shownChildAccessesAfter,
+  showsAllLogAccesses,
 } from './shown-accesses.ts';
 
 /** A demand names an act of a child, and the decision that must have been read before that act. */
@@ -65,8 +71,8 @@ const DROP: Demand = {
 };
 
 const typesFor = ({ act }: Demand): readonly ObservationType[] => [
-  ...KNOWN_LOG_TYPES,
-  ...(act === 'posted' ? (['posted'] as const) : CHILD_TYPES),
+  ...KNOWN_LOG_OBSERVATIONS,
+  ...(act === 'posted' ? (['posted'] as const) : CHILD_PHASE_OBSERVATIONS),
 ];
 
 /**
@@ -80,10 +86,10 @@ function detectAct({ act }: Demand, before: ChildFacts, observation: Observation
 }
 
 /** `accesses` says whether the trace has proved that it shows all reads of the log. Until it has, a missing read is no violation. */
-const verdictOnAct = (hasRead: boolean, accesses: ShownAccesses) => ({
+const verdictOnAct = (hasRead: boolean, accesses: ShownLogAccesses) => ({
   exercised: true,
-  violated: !hasRead && showsAccesses(accesses),
-  unjudged: !hasRead && !showsAccesses(accesses),
+  violated: !hasRead && showsAllLogAccesses(accesses),
+  unjudged: !hasRead && !showsAllLogAccesses(accesses),
   lacks: '"log.answered": what was read of the log before',
 });
 
@@ -100,7 +106,7 @@ interface StrongChild {
 }
 
 function strongForm(id: 'I1' | 'I2', demand: Demand, rule: string): Property {
-  return defineProperty<{ readonly accesses: ShownAccesses }, StrongChild>({
+  return defineProperty<{ readonly accesses: ShownLogAccesses }, StrongChild>({
     id,
     rule,
     clauses: demand.clauses,
@@ -111,20 +117,20 @@ function strongForm(id: 'I1' | 'I2', demand: Demand, rule: string): Property {
     observes: typesFor(demand),
     monitor: ({ witness: traceSource }) => ({
       whole: { accesses: 'none yet' },
-      child: { hasRead: false, promise: NEW_CHILD },
+      child: { hasRead: false, promise: INITIAL_CHILD_FACTS },
       step(before, childBefore, observation) {
-        const readsNow = observation.role === 'child' && evidenceOf(observation) === demand.decision;
+        const readsNow = observation.role === 'child' && decisionProvenBy(observation) === demand.decision;
         const { promise, actsNow } = detectAct(demand, childBefore.promise, observation, traceSource);
-        const accesses = childAccessesAfter(before.accesses, observation, traceSource);
+        const accesses = shownChildAccessesAfter(before.accesses, observation, traceSource);
         const child = { hasRead: childBefore.hasRead || readsNow, promise };
         if (!actsNow)
           return { whole: { accesses }, child, violated: provesDeferredViolation(before.accesses, accesses) };
-        const whole = { accesses: child.hasRead ? accesses : afterActWithoutRead(accesses) };
+        const whole = { accesses: child.hasRead ? accesses : deferVerdictOnMissingRead(accesses) };
         return { whole, child, ...verdictOnAct(child.hasRead, accesses), lacks: OWN_ACCESS };
       },
       doubt(_whole, children) {
         const withoutRead = [...children].filter(([, { hasRead }]) => !hasRead);
-        return doubtAboutLosses(new Map(withoutRead.map(([name, { promise }]) => [name, promise])));
+        return missingLineAboutLostReservations(new Map(withoutRead.map(([name, { promise }]) => [name, promise])));
       },
     }),
     counterpart: (violating, earlier) =>
@@ -141,7 +147,7 @@ function strongForm(id: 'I1' | 'I2', demand: Demand, rule: string): Property {
 type PresumedAbort = 'nothing' | 'announced' | 'relied on' | 'refuted';
 
 function presumedAfter(before: PresumedAbort, observation: Observation): PresumedAbort {
-  if (before === 'refuted' || evidenceOf(observation) === 'COMMIT') return 'refuted';
+  if (before === 'refuted' || decisionProvenBy(observation) === 'COMMIT') return 'refuted';
   if (observation.type === 'log.effective' && observation.value === 'COMMIT') return 'refuted';
   const announcesAbort =
     (observation.type === 'decision.sent' || observation.type === 'decision.received') && observation.value === 'ABORT';
@@ -151,7 +157,7 @@ function presumedAfter(before: PresumedAbort, observation: Observation): Presume
 interface WeakGlobalState {
   /** Some party has read the decision. */
   readonly hasRead: boolean;
-  readonly accesses: ShownAccesses;
+  readonly accesses: ShownLogAccesses;
   readonly presumed: PresumedAbort;
 }
 
@@ -167,16 +173,16 @@ function weakForm(id: 'I1w' | 'I2w', demand: Demand, rule: string): Property {
     observes: demand.act === 'posted' ? typesFor(demand) : [...typesFor(demand), 'decision.sent'],
     monitor: ({ witness: traceSource, presumedAbort }) => ({
       whole: { hasRead: false, accesses: 'none yet', presumed: 'nothing' },
-      child: NEW_CHILD,
+      child: INITIAL_CHILD_FACTS,
       step(before, childBefore, observation) {
         const { promise: child, actsNow } = detectAct(demand, childBefore, observation, traceSource);
         const mayPresume = presumedAbort && demand.act === 'dropped';
         const presumed = mayPresume ? presumedAfter(before.presumed, observation) : before.presumed;
-        const accesses = accessesAfter(before.accesses, observation, traceSource);
+        const accesses = shownAccessesAfter(before.accesses, observation, traceSource);
         /** If the trace shows only how the log changes, and not who asks it, a change proves that some party has won a CAS. */
         const wasWritten =
           accesses === 'changes only' && observation.type === 'log.effective' && observation.value === demand.decision;
-        const hasRead = before.hasRead || evidenceOf(observation) === demand.decision || wasWritten;
+        const hasRead = before.hasRead || decisionProvenBy(observation) === demand.decision || wasWritten;
         const whole: WeakGlobalState = { hasRead, accesses, presumed };
         if (!actsNow) {
           const wasPresumedWrongly = before.presumed === 'relied on' && presumed === 'refuted';
@@ -184,10 +190,10 @@ function weakForm(id: 'I1w' | 'I2w', demand: Demand, rule: string): Property {
         }
         if (presumed === 'announced' || presumed === 'relied on')
           return { whole: { ...whole, presumed: 'relied on' }, child, exercised: true };
-        const after = hasRead ? whole : { ...whole, accesses: afterActWithoutRead(accesses) };
+        const after = hasRead ? whole : { ...whole, accesses: deferVerdictOnMissingRead(accesses) };
         return { whole: after, child, ...verdictOnAct(hasRead, accesses) };
       },
-      doubt: ({ hasRead }, children) => (hasRead ? undefined : doubtAboutLosses(children)),
+      doubt: ({ hasRead }, children) => (hasRead ? undefined : missingLineAboutLostReservations(children)),
     }),
     counterpart: (violating, earlier) => earlier.type === (isAccess(violating) ? demand.act : 'log.answered'),
   });

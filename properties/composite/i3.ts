@@ -14,7 +14,7 @@
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty, type MonitorStep, type TraceSource } from '../property.ts';
 import { isOfSecondRegister } from './evidence.ts';
-import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter, logHolds } from './known-log.ts';
+import { KNOWN_LOG_OBSERVATIONS, type KnownLog, knownLogAfter, logHolds } from './known-log.ts';
 
 interface GlobalState {
   /** This is what the trace has shown of the log's value. It is `UNSEEN` until the trace has shown anything. */
@@ -94,7 +94,7 @@ export const I3 = defineProperty<GlobalState, Child>({
   kind: 'safety',
   scope: 'promising',
   exercisedWhen: 'a child posts',
-  observes: [...KNOWN_LOG_TYPES, 'reserved', 'prepared', 'posted'],
+  observes: [...KNOWN_LOG_OBSERVATIONS, 'reserved', 'prepared', 'posted'],
   monitor: ({ witness: traceSource }) => ({
     whole: {
       log: 'UNSEEN',

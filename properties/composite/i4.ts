@@ -3,11 +3,11 @@
  * monitor HOLD lasts until the log answers the child. The child's own report that it has left HOLD does not count.
  */
 import { defineProperty } from '../property.ts';
-import { logAnswered } from './evidence.ts';
-import { KNOWN_LOG_TYPES } from './known-log.ts';
-import { childAccessesAfter, type ShownAccesses, showsAccesses } from './shown-accesses.ts';
+import { isLogAnswerWithValue } from './evidence.ts';
+import { KNOWN_LOG_OBSERVATIONS } from './known-log.ts';
+import { type ShownLogAccesses, shownChildAccessesAfter, showsAllLogAccesses } from './shown-accesses.ts';
 
-export const I4 = defineProperty<{ readonly accesses: ShownAccesses }, { readonly isInHold: boolean }>({
+export const I4 = defineProperty<{ readonly accesses: ShownLogAccesses }, { readonly isInHold: boolean }>({
   id: 'I4',
   rule: 'In HOLD a child neither posts nor drops its reservation until the log has answered it.',
   clauses: ['CEF-THM-I4', 'CEF-HLD-02', 'CEF-HLD-03'],
@@ -15,19 +15,19 @@ export const I4 = defineProperty<{ readonly accesses: ShownAccesses }, { readonl
   kind: 'safety',
   scope: 'required',
   exercisedWhen: 'a child enters HOLD',
-  observes: [...KNOWN_LOG_TYPES, 'held', 'posted', 'dropped', 'decision.received'],
+  observes: [...KNOWN_LOG_OBSERVATIONS, 'held', 'posted', 'dropped', 'decision.received'],
   monitor: ({ witness: traceSource, readings }) => ({
     whole: { accesses: 'none yet' },
     child: { isInHold: false },
     step(before, child, observation) {
-      const whole = { accesses: childAccessesAfter(before.accesses, observation, traceSource) };
+      const whole = { accesses: shownChildAccessesAfter(before.accesses, observation, traceSource) };
       switch (observation.type) {
         case 'held':
           return { whole, child: { isInHold: true }, exercised: true };
         case 'posted':
         case 'dropped': {
           /** A recorded trace that shows no child's access to the log may also omit the answer that ended HOLD. */
-          const mayAnswerBeOmitted = !showsAccesses(whole.accesses);
+          const mayAnswerBeOmitted = !showsAllLogAccesses(whole.accesses);
           return {
             whole,
             child,
@@ -42,7 +42,7 @@ export const I4 = defineProperty<{ readonly accesses: ShownAccesses }, { readonl
           return { whole, child: { isInHold: child.isInHold && !trustsCoordinator } };
         }
         default:
-          if (observation.role !== 'child' || !logAnswered(observation)) return { whole, child };
+          if (observation.role !== 'child' || !isLogAnswerWithValue(observation)) return { whole, child };
           return { whole, child: { isInHold: false } };
       }
     },

@@ -5,7 +5,7 @@
 import type { Decision, LogValue } from '../../model/names.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { TraceSource } from '../property.ts';
-import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
+import { decisionProvenBy, isOfSecondRegister, LOG_ANSWER_OBSERVATIONS } from './evidence.ts';
 
 export type KnownLog =
   /** The trace has shown nothing of the log yet. It may omit the log altogether, so any value is possible. */
@@ -19,10 +19,15 @@ export type KnownLog =
   | 'ABORT';
 
 /** A question about a trace has the answer `perhaps` if the trace allows both `yes` and `no`. */
-export type Truth = 'yes' | 'no' | 'perhaps';
+export type YesNoOrPerhaps = 'yes' | 'no' | 'perhaps';
 
 /** `knownLogAfter` reads these observations. */
-export const KNOWN_LOG_TYPES = ['composite.issued', 'log.invoked', 'log.effective', ...EVIDENCE_TYPES] as const;
+export const KNOWN_LOG_OBSERVATIONS = [
+  'composite.issued',
+  'log.invoked',
+  'log.effective',
+  ...LOG_ANSWER_OBSERVATIONS,
+] as const;
 
 export function knownLogAfter(log: KnownLog, observation: Observation, traceSource: TraceSource): KnownLog {
   if (observation.type === 'log.effective')
@@ -35,7 +40,7 @@ export function knownLogAfter(log: KnownLog, observation: Observation, traceSour
     if (observation.type === 'log.invoked' || observation.type === 'log.answered')
       return knownLogAfter('EMPTY', observation, traceSource);
   }
-  const evidence = evidenceOf(observation);
+  const evidence = decisionProvenBy(observation);
   if (evidence !== undefined) return evidence;
   if (observation.type !== 'log.invoked' || observation.operation !== 'cas' || observation.value === undefined)
     return log;
@@ -61,11 +66,11 @@ function withCasInFlight(log: KnownLog, value: Decision): KnownLog {
 }
 
 /** Returns whether this observation proves that the trace covers the log, and so omits none of its values. */
-export const revealsLog = (observation: Observation, traceSource: TraceSource): boolean =>
+export const provesTraceCoversLog = (observation: Observation, traceSource: TraceSource): boolean =>
   knownLogAfter('UNSEEN', observation, traceSource) !== 'UNSEEN';
 
 /** Returns whether the register holds this decision now. */
-export function logHolds(log: KnownLog, decision: Decision): Truth {
+export function logHolds(log: KnownLog, decision: Decision): YesNoOrPerhaps {
   if (log === decision) return 'yes';
   return possibleValues(log).includes(decision) ? 'perhaps' : 'no';
 }

@@ -8,9 +8,15 @@
  */
 import { defineProperty } from '../property.ts';
 import { logHolds } from './known-log.ts';
-import { type ChildFacts, doubtAboutLosses, isPromised, NEW_CHILD, showsLoss } from './promise.ts';
-import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
-import { isAllowedActByHand } from './without-log.ts';
+import {
+  type ChildFacts,
+  INITIAL_CHILD_FACTS,
+  isPromiseStillOpen,
+  missingLineAboutLostReservations,
+  showsLostReservation,
+} from './promise.ts';
+import { EMPTY_TALLY, TALLY_OBSERVATIONS, type Tally, tallyAfter } from './tally.ts';
+import { isAllowedOperatorOverride } from './without-log.ts';
 
 interface GlobalState {
   /** The tally counts the required children by phase. Its `required` is null until the trace has listed them. */
@@ -24,7 +30,7 @@ const isPartlyPosted = ({ posted, required }: Tally): boolean => posted > 0 && (
 
 /** The three phases of an open promise (`promised`, `told to commit`, `perhaps lost`) count as one, since the child can post in each of them. */
 const hasChangedPhase = (before: ChildFacts, after: ChildFacts): boolean =>
-  after.phase !== before.phase && !(isPromised(before) && isPromised(after));
+  after.phase !== before.phase && !(isPromiseStillOpen(before) && isPromiseStillOpen(after));
 
 export const NO_SPLIT = defineProperty<GlobalState, ChildFacts>({
   id: 'NoSplit',
@@ -44,13 +50,13 @@ export const NO_SPLIT = defineProperty<GlobalState, ChildFacts>({
   scope: 'required',
   occasion: 'two effects',
   exercisedWhen: 'some but not all required children have posted under a recorded COMMIT',
-  observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
+  observes: [...TALLY_OBSERVATIONS, 'stopped', 'operator.act'],
   monitor: ({ witness: traceSource, readings: { profile } }) => ({
     whole: { tally: EMPTY_TALLY, isExcused: false },
-    child: NEW_CHILD,
+    child: INITIAL_CHILD_FACTS,
     step(before, childBefore, observation, membership) {
       const isLegalStop = observation.type === 'stopped';
-      if (isLegalStop || isAllowedActByHand(observation, profile))
+      if (isLegalStop || isAllowedOperatorOverride(observation, profile))
         return { whole: { ...before, isExcused: true }, child: childBefore };
 
       const { tally, child } = tallyAfter(before.tally, childBefore, observation, membership, traceSource);
@@ -74,11 +80,11 @@ export const NO_SPLIT = defineProperty<GlobalState, ChildFacts>({
     },
     /** Once a child has posted, the verdict stays open if a recorded trace suggests a lost reservation without proving it. */
     doubt: ({ tally, isExcused }, children) =>
-      tally.posted > 0 && !isExcused ? doubtAboutLosses(children) : undefined,
+      tally.posted > 0 && !isExcused ? missingLineAboutLostReservations(children) : undefined,
   }),
   counterpart: (violating, earlier) =>
     violating.type === 'posted'
-      ? showsLoss(earlier) ||
+      ? showsLostReservation(earlier) ||
         earlier.type === 'rejected' ||
         earlier.type === 'cannot.post' ||
         earlier.type === 'log.effective'

@@ -5,15 +5,22 @@
  */
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
-import { evidenceOf } from './evidence.ts';
-import { KNOWN_LOG_TYPES } from './known-log.ts';
-import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, isPromised, NEW_CHILD, promiseAfter } from './promise.ts';
+import { decisionProvenBy } from './evidence.ts';
+import { KNOWN_LOG_OBSERVATIONS } from './known-log.ts';
 import {
-  afterActWithoutRead,
-  childAccessesAfter,
+  CHILD_PHASE_OBSERVATIONS,
+  type ChildFacts,
+  INITIAL_CHILD_FACTS,
+  isPromiseStillOpen,
+  missingLineAboutLostReservations,
+  promiseAfter,
+} from './promise.ts';
+import {
+  deferVerdictOnMissingRead,
   provesDeferredViolation,
-  type ShownAccesses,
-  showsAccesses,
+  type ShownLogAccesses,
+  shownChildAccessesAfter,
+  showsAllLogAccesses,
 } from './shown-accesses.ts';
 import { hasNoLog } from './without-log.ts';
 
@@ -24,7 +31,7 @@ interface Child {
   readonly hasLearnedAbort: boolean;
 }
 
-const NO_PROMISE: Child = { promise: NEW_CHILD, hasTimedOut: false, hasLearnedAbort: false };
+const NO_PROMISE: Child = { promise: INITIAL_CHILD_FACTS, hasTimedOut: false, hasLearnedAbort: false };
 
 /** A release in this state would rest on the timer alone. */
 const hasOnlyTimeout = ({ hasTimedOut, hasLearnedAbort }: Child): boolean => hasTimedOut && !hasLearnedAbort;
@@ -33,7 +40,7 @@ const isToldToRelease = (observation: Observation): boolean =>
   (observation.type === 'decision.received' && observation.value === 'ABORT') ||
   (observation.type === 'operator.act' && observation.value === 'release, unproven');
 
-export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownAccesses }, Child>({
+export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownLogAccesses }, Child>({
   id: 'NO-TIMEOUT-RELEASE',
   rule: 'No reservation ends because a timer fired: since PREPARED the child must have read ABORT or won it, or have been told ABORT if there is no log.',
   clauses: ['CEF-TIM-09', 'CEF-TIM-10', 'CEF-TIM-11', 'CEF-SEC-03'],
@@ -41,13 +48,13 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownAcces
   kind: 'safety',
   scope: 'required',
   exercisedWhen: 'a timer fires at a child with an open promise',
-  observes: [...KNOWN_LOG_TYPES, ...CHILD_TYPES, 'timer.fired', 'operator.act', 'moved'],
+  observes: [...KNOWN_LOG_OBSERVATIONS, ...CHILD_PHASE_OBSERVATIONS, 'timer.fired', 'operator.act', 'moved'],
   monitor: ({ readings: { profile }, witness: traceSource }) => ({
     /** `accesses` says whether the trace is known to show all accesses to the log. Without a log there are none that it could omit. */
     whole: { accesses: hasNoLog(profile) ? 'all' : 'none yet' },
     child: NO_PROMISE,
     step(before, child, observation) {
-      const accesses = childAccessesAfter(before.accesses, observation, traceSource);
+      const accesses = shownChildAccessesAfter(before.accesses, observation, traceSource);
       const whole = { accesses };
       /** A recorded trace turns out to show the children's reads, so an earlier release really came without one. */
       if (provesDeferredViolation(before.accesses, accesses)) return { whole, child, violated: true };
@@ -56,14 +63,14 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownAcces
       if (isLost) {
         const isOnTimeout = hasOnlyTimeout(child);
         return {
-          whole: isOnTimeout ? { accesses: afterActWithoutRead(accesses) } : whole,
+          whole: isOnTimeout ? { accesses: deferVerdictOnMissingRead(accesses) } : whole,
           child: NO_PROMISE,
-          violated: isOnTimeout && showsAccesses(accesses),
-          unjudged: isOnTimeout && !showsAccesses(accesses),
+          violated: isOnTimeout && showsAllLogAccesses(accesses),
+          unjudged: isOnTimeout && !showsAllLogAccesses(accesses),
           lacks: '"log.answered": what the child had read of the log',
         };
       }
-      if (!isPromised(promise)) return { whole, child: NO_PROMISE };
+      if (!isPromiseStillOpen(promise)) return { whole, child: NO_PROMISE };
 
       const isAtChild = observation.role === 'child';
       if (observation.type === 'timer.fired')
@@ -73,13 +80,13 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownAcces
        * the doing of the message and not of the timer, so I2 and T1 judge it.
        */
       if (observation.type === 'moved' && isAtChild) return { whole, child: { ...child, hasTimedOut: false } };
-      const readsAbort = isAtChild && evidenceOf(observation) === 'ABORT';
+      const readsAbort = isAtChild && decisionProvenBy(observation) === 'ABORT';
       const learnsAbort = readsAbort || (hasNoLog(profile) && isToldToRelease(observation));
       return { whole, child: { ...child, promise, hasLearnedAbort: child.hasLearnedAbort || learnsAbort } };
     },
     doubt(_whole, children) {
       const timedOut = [...children].filter(([, child]) => hasOnlyTimeout(child));
-      return doubtAboutLosses(new Map(timedOut.map(([name, { promise }]) => [name, promise])));
+      return missingLineAboutLostReservations(new Map(timedOut.map(([name, { promise }]) => [name, promise])));
     },
   }),
   counterpart: (violating, earlier) =>

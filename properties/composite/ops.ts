@@ -3,7 +3,7 @@
  * hand, and must label its act as unproven (CEF-OPS-03, AMB-34).
  */
 import { defineProperty } from '../property.ts';
-import { hasNoLog, isUnproven } from './without-log.ts';
+import { hasNoLog, isLabelledUnproven } from './without-log.ts';
 
 /**
  * These values of `operator.act` bypass the log. A recorded trace may also have free text there, which does not say how
@@ -31,7 +31,7 @@ export const OPS = defineProperty<boolean, null>({
       /** The run has ended, so a write that was announced has never reached the log. */
       if (observation.type !== 'operator.act') return { whole, child, violated: whole };
       const { value } = observation;
-      const unproven = isUnproven(value);
+      const unproven = isLabelledUnproven(value);
       const violated = whole || DIRECT.includes(value) || (unproven && !hasNoLog(profile));
       return {
         whole: isComplete && WRITES.includes(value),

@@ -39,10 +39,10 @@ export interface ChildFacts {
   readonly isReserved: boolean;
 }
 
-export const NEW_CHILD: ChildFacts = { phase: 'fresh', handle: '', isReserved: false };
+export const INITIAL_CHILD_FACTS: ChildFacts = { phase: 'fresh', handle: '', isReserved: false };
 
 /** These observations can change a child's phase. */
-export const CHILD_TYPES = [
+export const CHILD_PHASE_OBSERVATIONS = [
   'reserved',
   'prepared',
   'rejected',
@@ -56,18 +56,18 @@ export const CHILD_TYPES = [
 ] as const satisfies readonly ObservationType[];
 
 /** Returns whether the child has an open promise. */
-export const isPromised = ({ phase }: Pick<ChildFacts, 'phase'>): boolean =>
+export const isPromiseStillOpen = ({ phase }: Pick<ChildFacts, 'phase'>): boolean =>
   phase === 'promised' || phase === 'told to commit' || phase === 'perhaps lost';
 
 export const cannotPost = ({ phase }: ChildFacts): boolean =>
   phase === 'refused' || phase === 'unable' || phase === 'lost';
 
-export function childAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): ChildFacts {
+export function childFactsAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): ChildFacts {
   const phase = phaseAfter(before, observation, traceSource);
   const isReserved = traceSource === 'recorder' && (before.isReserved || observation.type === 'reserved');
   if (phase === before.phase) return isReserved === before.isReserved ? before : { ...before, isReserved };
-  const handle = isPromised(before) ? before.handle : (observation.handle ?? '');
-  return { phase, handle: isPromised({ phase }) ? handle : '', isReserved };
+  const handle = isPromiseStillOpen(before) ? before.handle : (observation.handle ?? '');
+  return { phase, handle: isPromiseStillOpen({ phase }) ? handle : '', isReserved };
 }
 
 function phaseAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): ChildPhase {
@@ -76,7 +76,7 @@ function phaseAfter(before: ChildFacts, observation: Observation, traceSource: T
   if (phase === 'posted' || phase === 'read only') return phase;
   if (observation.type === 'dropped') return 'lost';
   if (observation.type === 'cannot.post') return phase === 'lost' ? phase : 'unable';
-  if (isPromised(before))
+  if (isPromiseStillOpen(before))
     return isAboutAnotherHandle(before, observation) ? phase : phaseDuringPromise(before, observation, traceSource);
   if (phase === 'unable' || phase === 'lost') return phase;
   switch (observation.type) {
@@ -152,18 +152,18 @@ export interface PromiseStep {
 
 /** This works like `childFactsAfter`, for monitors that remember only an open promise. */
 export function promiseAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): PromiseStep {
-  const after = childAfter(before, observation, traceSource);
+  const after = childFactsAfter(before, observation, traceSource);
   return {
-    promise: isPromised(after) ? after : NEW_CHILD,
-    isLost: observation.type === 'dropped' || (after.phase === 'lost' && isPromised(before)),
+    promise: isPromiseStillOpen(after) ? after : INITIAL_CHILD_FACTS,
+    isLost: observation.type === 'dropped' || (after.phase === 'lost' && isPromiseStillOpen(before)),
   };
 }
 
 /** Returns whether a report can point to this observation as the loss of a reservation. */
-export const showsLoss = ({ type }: Observation): boolean => type === 'dropped' || type === 'tombstone';
+export const showsLostReservation = ({ type }: Observation): boolean => type === 'dropped' || type === 'tombstone';
 
 /** Names the line that a recorded trace lacks if it ends while some children have perhaps lost their reservations. */
-export function doubtAboutLosses(children: ReadonlyMap<string, ChildFacts>): string | undefined {
+export function missingLineAboutLostReservations(children: ReadonlyMap<string, ChildFacts>): string | undefined {
   const names = [...children].filter(([, { phase }]) => phase === 'perhaps lost').map(([name]) => name);
   if (names.length === 0) return undefined;
   return `a line "dropped" or "posted" of ${names.join(', ')} that says what became of the reservation`;

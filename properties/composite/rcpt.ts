@@ -8,9 +8,9 @@
 import type { CompositeState } from '../../model/names.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { type ChildMembership, defineProperty, type MonitorSettings, type TraceSource } from '../property.ts';
-import { type ChildFacts, isPromised, NEW_CHILD } from './promise.ts';
-import { type CompositeFacts, supposing, truthGivenCounts, truthOf } from './receipt-truth.ts';
-import { EMPTY_TALLY, TALLY_TYPES, tallyAfter } from './tally.ts';
+import { type ChildFacts, INITIAL_CHILD_FACTS, isPromiseStillOpen } from './promise.ts';
+import { type CompositeFacts, truthOfReceipt, truthOfReceiptGivenCounts, withAssumedCounts } from './receipt-truth.ts';
+import { EMPTY_TALLY, TALLY_OBSERVATIONS, tallyAfter } from './tally.ts';
 
 /** `CompositeFacts` has the counts of children by phase (`tally`), and of the compensations that have succeeded (`reversed`) or `failed`. */
 interface GlobalState extends CompositeFacts {
@@ -81,7 +81,7 @@ export const RCPT = defineProperty<GlobalState, Child>({
   scope: 'required',
   exercisedWhen: 'a composite receipt is issued',
   observes: [
-    ...TALLY_TYPES,
+    ...TALLY_OBSERVATIONS,
     'posting',
     'decision.sent',
     'compensation.issued',
@@ -99,11 +99,11 @@ export const RCPT = defineProperty<GlobalState, Child>({
       idle: 0,
       excuse: 'none',
     },
-    child: { facts: NEW_CHILD, hasWork: false, compensation: 'none', reversedPercent: 0 },
+    child: { facts: INITIAL_CHILD_FACTS, hasWork: false, compensation: 'none', reversedPercent: 0 },
     step(before, childBefore, observation, membership) {
       const { whole, child } = statesAfter(before, childBefore, observation, membership, settings.witness);
       if (observation.type !== 'receipt') return { whole, child, violated: refutesExcuse(before, whole) };
-      const truth = truthOf(observation.state, whole, settings);
+      const truth = truthOfReceipt(observation.state, whole, settings);
       const excuse = truth === 'no' ? excuseFor(observation.state, whole, settings) : 'none';
       if (excuse !== 'none') return { whole: { ...whole, excuse }, child, exercised: true };
       return {
@@ -140,7 +140,7 @@ export const RCPT = defineProperty<GlobalState, Child>({
       : earlier.type === 'log.effective' || earlier.type === 'log.answered',
 });
 
-const hasNotEnded = ({ facts }: Child): boolean => facts.phase === 'fresh' || isPromised(facts);
+const hasNotEnded = ({ facts }: Child): boolean => facts.phase === 'fresh' || isPromiseStillOpen(facts);
 
 function statesAfter(
   whole: GlobalState,
@@ -212,7 +212,7 @@ function isTrueIfIdleAreReadOnly(reported: CompositeState, whole: GlobalState, s
   const { required, needed, posted, openPromises } = whole.tally;
   if (idle === 0 || required === null || posted === 0) return false;
   const withoutIdle = { required: required - idle, needed: needed - idle, openPromises: openPromises - idle };
-  return truthGivenCounts(reported, supposing(whole, withoutIdle), settings) === 'yes';
+  return truthOfReceiptGivenCounts(reported, withAssumedCounts(whole, withoutIdle), settings) === 'yes';
 }
 
 /** A trace that has shown no post at all may omit them. So the children without a known end may have ended anyhow. */
@@ -223,7 +223,9 @@ function mayBeTrueIfPostsAreOmitted(reported: CompositeState, whole: GlobalState
   const endedWith = (posts: number) => ({ posted: posts, cannotPost: required - posts, openPromises: 0 });
   /** All of them have posted, or all but one, or just one, or all are still waiting. */
   const possibilities = [endedWith(unknown), endedWith(unknown - 1), endedWith(1), { openPromises: unknown }];
-  return possibilities.some((counts) => truthGivenCounts(reported, supposing(whole, counts), settings) !== 'no');
+  return possibilities.some(
+    (counts) => truthOfReceiptGivenCounts(reported, withAssumedCounts(whole, counts), settings) !== 'no',
+  );
 }
 
 function refutesExcuse(before: GlobalState, after: GlobalState): boolean {

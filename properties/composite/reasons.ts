@@ -9,7 +9,7 @@ import type { PropertyId } from '../property.ts';
 import { type Reason, reason } from '../results/reasons/index.ts';
 
 /** `trace` has the observations of one composite, and ends with the one that completes the violation. */
-export function reasonInTrace(property: PropertyId, trace: readonly Observation[]): Reason | undefined {
+export function diagnoseViolationFromTrace(property: PropertyId, trace: readonly Observation[]): Reason | undefined {
   switch (property) {
     case 'I1':
     case 'I1w':

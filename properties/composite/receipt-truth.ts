@@ -6,8 +6,8 @@
 import { derivedState, type StateFacts } from '../../model/composite/derived-state.ts';
 import type { CompositeState, LogValue } from '../../model/names.ts';
 import type { MonitorSettings } from '../property.ts';
-import { logHolds, possibleValues, type Truth } from './known-log.ts';
-import { givenUp, type Tally } from './tally.ts';
+import { logHolds, possibleValues, type YesNoOrPerhaps } from './known-log.ts';
+import { countThatWillNotPost, type Tally } from './tally.ts';
 
 export interface CompositeFacts {
   readonly tally: Tally;
@@ -22,23 +22,31 @@ export interface CompositeFacts {
 }
 
 /** Returns the same facts with other counts, so that a caller can ask what would be true then. */
-export const supposing = (facts: CompositeFacts, counts: Partial<Tally>): CompositeFacts => ({
+export const withAssumedCounts = (facts: CompositeFacts, counts: Partial<Tally>): CompositeFacts => ({
   ...facts,
   tally: { ...facts.tally, ...counts },
 });
 
 /** Some children may have lost their reservations without proof in the trace, so both cases must agree. */
-export function truthOf(reported: CompositeState, facts: CompositeFacts, settings: MonitorSettings): Truth {
+export function truthOfReceipt(
+  reported: CompositeState,
+  facts: CompositeFacts,
+  settings: MonitorSettings,
+): YesNoOrPerhaps {
   const { cannotPost, openPromises, perhapsLost } = facts.tally;
-  const ifKept = truthGivenCounts(reported, facts, settings);
+  const ifKept = truthOfReceiptGivenCounts(reported, facts, settings);
   if (perhapsLost === 0) return ifKept;
   const losses = { cannotPost: cannotPost + perhapsLost, openPromises: openPromises - perhapsLost, perhapsLost: 0 };
-  const ifLost = truthGivenCounts(reported, supposing(facts, losses), settings);
+  const ifLost = truthOfReceiptGivenCounts(reported, withAssumedCounts(facts, losses), settings);
   return ifLost === ifKept ? ifKept : 'perhaps';
 }
 
 /** Takes the counts as certain, and tries each value that the log may hold. */
-export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts, settings: MonitorSettings): Truth {
+export function truthOfReceiptGivenCounts(
+  reported: CompositeState,
+  facts: CompositeFacts,
+  settings: MonitorSettings,
+): YesNoOrPerhaps {
   const { required, posted, log } = facts.tally;
   /** Under presumed abort, ABORT is never written, so an empty log does not contradict the receipt. */
   if (settings.presumedAbort && reported === 'ABORTED' && logHolds(log, 'COMMIT') !== 'yes')
@@ -59,7 +67,7 @@ function truthGivenLog(
   facts: CompositeFacts,
   log: LogValue,
   settings: MonitorSettings,
-): Truth {
+): YesNoOrPerhaps {
   const { tally } = facts;
   const { readings } = settings;
   /** One reading calls every success EFFECTUATED, also that of a mere quorum. */
@@ -72,7 +80,7 @@ function truthGivenLog(
     outcome,
     posted: tally.posted,
     prepared: tally.openPromises,
-    cannotPost: givenUp(tally),
+    cannotPost: countThatWillNotPost(tally),
     log,
     compensation: compensationOf(facts, settings),
     /** These two switches say what to call a COMMIT under which no child can post, and whether success needs COMMIT. */
@@ -92,7 +100,11 @@ function compensationOf(facts: CompositeFacts, { readings }: MonitorSettings): S
 }
 
 /** Returns whether a receipt may report `reported` about a composite whose state is `real` (AMB-08). */
-function describes(reported: CompositeState, real: CompositeState, { showsEffects, failed }: CompositeFacts): Truth {
+function describes(
+  reported: CompositeState,
+  real: CompositeState,
+  { showsEffects, failed }: CompositeFacts,
+): YesNoOrPerhaps {
   const isSplit = real === 'COMPENSATING' || real === 'CONTAINED' || real === 'UNKNOWN';
   switch (reported) {
     /** NON_EFFECTIVE says only that the composite has not succeeded (CEF-JOIN-12). */

@@ -4,10 +4,10 @@
  * is only slow to finish is not split (CEF-THM-06).
  */
 import { defineProperty } from '../property.ts';
-import { evidenceOf } from './evidence.ts';
+import { decisionProvenBy } from './evidence.ts';
 import { logHolds } from './known-log.ts';
-import { type ChildFacts, NEW_CHILD } from './promise.ts';
-import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
+import { type ChildFacts, INITIAL_CHILD_FACTS } from './promise.ts';
+import { EMPTY_TALLY, TALLY_OBSERVATIONS, type Tally, tallyAfter } from './tally.ts';
 
 interface GlobalState {
   /** These are the parties other than children that have learned COMMIT from the log, sorted. */
@@ -30,10 +30,10 @@ export const REDRIVE = defineProperty<GlobalState, ChildFacts>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'a coordinator that has learned COMMIT restarts, or its abort is refused with COMMIT',
-  observes: [...TALLY_TYPES, 'decision.sent', 'declared', 'receipt', 'restarted', 'compensation.issued'],
+  observes: [...TALLY_OBSERVATIONS, 'decision.sent', 'declared', 'receipt', 'restarted', 'compensation.issued'],
   monitor: ({ witness: traceSource, isComplete }) => ({
     whole: { awareOfCommit: [], tally: EMPTY_TALLY, mayHaveCompensatedEarly: false },
-    child: NEW_CHILD,
+    child: INITIAL_CHILD_FACTS,
     step(before, childBefore, observation, membership) {
       const isLeftOutOfTally = membership === 'optional' || membership === 'unlisted';
       const { tally, child } = isLeftOutOfTally
@@ -71,7 +71,7 @@ export const REDRIVE = defineProperty<GlobalState, ChildFacts>({
             violated: isComplete,
           };
         default: {
-          if (evidenceOf(observation) !== 'COMMIT') return { whole, child };
+          if (decisionProvenBy(observation) !== 'COMMIT') return { whole, child };
           const hasLostCas = observation.type === 'log.answered' && observation.outcome === 'refused';
           const awareOfCommit = knowsCommit ? whole.awareOfCommit : [...whole.awareOfCommit, party].sort();
           return { whole: { ...whole, awareOfCommit }, child, exercised: hasLostCas };
@@ -86,5 +86,5 @@ export const REDRIVE = defineProperty<GlobalState, ChildFacts>({
   counterpart: (violating, earlier) =>
     violating.type === 'posted'
       ? earlier.type === 'compensation.issued'
-      : earlier.party === violating.party && evidenceOf(earlier) === 'COMMIT',
+      : earlier.party === violating.party && decisionProvenBy(earlier) === 'COMMIT',
 });

@@ -9,7 +9,7 @@
 import { STALE_HANDLE } from '../error-codes.ts';
 import type { Monitor, Property } from '../property.ts';
 import { CAUSE } from './cause.ts';
-import { evidenceOf } from './evidence.ts';
+import { decisionProvenBy } from './evidence.ts';
 import { countVoters } from './listed-children.ts';
 
 interface GlobalState {
@@ -61,7 +61,7 @@ const MONITOR: Monitor<GlobalState, boolean> = {
       case 'crashed':
         return changed({ mayAbortFreely: true, handleCheckedAt: null });
       case 'log.answered': {
-        const showsDecision = evidenceOf(observation) !== undefined || observation.outcome === 'refused_no_value';
+        const showsDecision = decisionProvenBy(observation) !== undefined || observation.outcome === 'refused_no_value';
         return changed({ knowsOfDecision: whole.knowsOfDecision || showsDecision });
       }
       case 'log.invoked': {

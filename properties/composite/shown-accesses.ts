@@ -5,10 +5,10 @@
  */
 import type { Observation } from '../../model/observation.ts';
 import type { TraceSource } from '../property.ts';
-import { EVIDENCE_TYPES } from './evidence.ts';
-import { revealsLog } from './known-log.ts';
+import { LOG_ANSWER_OBSERVATIONS } from './evidence.ts';
+import { provesTraceCoversLog } from './known-log.ts';
 
-export type ShownAccesses =
+export type ShownLogAccesses =
   | 'none yet'
   /** The trace shows how the register changes, but not who reads it, as a trace made from the log's table does. */
   | 'changes only'
@@ -17,12 +17,12 @@ export type ShownAccesses =
   /** An access that the trace does not show did not happen. */
   | 'all';
 
-export function accessesAfter(
-  before: ShownAccesses,
+export function shownAccessesAfter(
+  before: ShownLogAccesses,
   observation: Observation,
   traceSource: TraceSource,
-): ShownAccesses {
-  if (before === 'all' || !revealsLog(observation, traceSource)) return before;
+): ShownLogAccesses {
+  if (before === 'all' || !provesTraceCoversLog(observation, traceSource)) return before;
   if (traceSource !== 'recorder') return 'all';
   switch (observation.type) {
     case 'log.answered':
@@ -39,23 +39,23 @@ export function accessesAfter(
  * This works like `shownAccessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come from the
  * coordinator's files, and so does not show what the children have read.
  */
-export function childAccessesAfter(
-  before: ShownAccesses,
+export function shownChildAccessesAfter(
+  before: ShownLogAccesses,
   observation: Observation,
   traceSource: TraceSource,
-): ShownAccesses {
+): ShownLogAccesses {
   const isAccess =
-    observation.type === 'log.invoked' || (EVIDENCE_TYPES as readonly string[]).includes(observation.type);
+    observation.type === 'log.invoked' || (LOG_ANSWER_OBSERVATIONS as readonly string[]).includes(observation.type);
   const isOfOtherParty = traceSource === 'recorder' && isAccess && observation.role !== 'child';
-  return isOfOtherParty ? before : accessesAfter(before, observation, traceSource);
+  return isOfOtherParty ? before : shownAccessesAfter(before, observation, traceSource);
 }
 
-export const showsAccesses = (accesses: ShownAccesses): boolean => accesses === 'all';
+export const showsAllLogAccesses = (accesses: ShownLogAccesses): boolean => accesses === 'all';
 
 /** Returns the state after a party has acted without the read that the act needs. */
-export const afterActWithoutRead = (accesses: ShownAccesses): ShownAccesses =>
-  showsAccesses(accesses) ? accesses : 'verdict deferred';
+export const deferVerdictOnMissingRead = (accesses: ShownLogAccesses): ShownLogAccesses =>
+  showsAllLogAccesses(accesses) ? accesses : 'verdict deferred';
 
 /** Returns whether the latest observation turns a deferred verdict into a violation. */
-export const provesDeferredViolation = (before: ShownAccesses, after: ShownAccesses): boolean =>
+export const provesDeferredViolation = (before: ShownLogAccesses, after: ShownLogAccesses): boolean =>
   before === 'verdict deferred' && after === 'all';

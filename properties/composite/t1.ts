@@ -4,9 +4,15 @@
  * log, so it must hold even if the coordinator lies.
  */
 import { defineProperty } from '../property.ts';
-import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, NEW_CHILD, showsLoss } from './promise.ts';
+import {
+  CHILD_PHASE_OBSERVATIONS,
+  type ChildFacts,
+  INITIAL_CHILD_FACTS,
+  missingLineAboutLostReservations,
+  showsLostReservation,
+} from './promise.ts';
 import { EMPTY_TALLY, type Tally, tallyAfter } from './tally.ts';
-import { isAllowedActByHand } from './without-log.ts';
+import { isAllowedOperatorOverride } from './without-log.ts';
 
 interface GlobalState {
   /** The tally counts the required children that have posted, and the open promises. */
@@ -26,10 +32,10 @@ export const T1 = defineProperty<GlobalState, ChildFacts>({
   scope: 'required',
   occasion: 'two promises',
   exercisedWhen: 'a child posts or loses its reservation while another promise is still open',
-  observes: [...CHILD_TYPES, 'operator.act'],
+  observes: [...CHILD_PHASE_OBSERVATIONS, 'operator.act'],
   monitor: ({ witness: traceSource, readings: { profile } }) => ({
     whole: { tally: EMPTY_TALLY, someChildLost: false, isResolvedByHand: false },
-    child: NEW_CHILD,
+    child: INITIAL_CHILD_FACTS,
     step(before, childBefore, observation, membership) {
       const { tally, child } = tallyAfter(before.tally, childBefore, observation, membership, traceSource);
       const postsNow = observation.type === 'posted';
@@ -40,7 +46,7 @@ export const T1 = defineProperty<GlobalState, ChildFacts>({
 
       const someChildPosted = tally.posted > 0;
       const someChildLost = before.someChildLost || losesNow;
-      const isResolvedByHand = before.isResolvedByHand || isAllowedActByHand(observation, profile);
+      const isResolvedByHand = before.isResolvedByHand || isAllowedOperatorOverride(observation, profile);
       return {
         whole: { tally, someChildLost, isResolvedByHand },
         child,
@@ -50,8 +56,9 @@ export const T1 = defineProperty<GlobalState, ChildFacts>({
       };
     },
     /** Once a child has posted, the verdict stays open if a recorded trace suggests a lost reservation without proving it. */
-    doubt: ({ tally }, children) => (tally.posted > 0 ? doubtAboutLosses(children) : undefined),
+    doubt: ({ tally }, children) => (tally.posted > 0 ? missingLineAboutLostReservations(children) : undefined),
   }),
   /** A report shows the post and the loss, whichever came first. */
-  counterpart: (violating, earlier) => (violating.type === 'posted' ? showsLoss(earlier) : earlier.type === 'posted'),
+  counterpart: (violating, earlier) =>
+    violating.type === 'posted' ? showsLostReservation(earlier) : earlier.type === 'posted',
 });

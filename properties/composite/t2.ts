@@ -10,9 +10,9 @@
  */
 import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { defineProperty, type MonitorSettings } from '../property.ts';
-import { logHolds, type Truth } from './known-log.ts';
-import { type ChildFacts, NEW_CHILD } from './promise.ts';
-import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
+import { logHolds, type YesNoOrPerhaps } from './known-log.ts';
+import { type ChildFacts, INITIAL_CHILD_FACTS } from './promise.ts';
+import { EMPTY_TALLY, TALLY_OBSERVATIONS, type Tally, tallyAfter } from './tally.ts';
 import { hasNoLog } from './without-log.ts';
 
 type RunEnd = ObservationOf<'run.ended'>;
@@ -41,10 +41,10 @@ export const T2 = defineProperty<GlobalState, ChildFacts>({
   kind: 'liveness',
   scope: 'required',
   exercisedWhen: 'a run with a fired timer, a crash or an outage goes quiet with its assumptions met',
-  observes: [...TALLY_TYPES, 'timer.fired', 'crashed', 'log.down', 'run.ended'],
+  observes: [...TALLY_OBSERVATIONS, 'timer.fired', 'crashed', 'log.down', 'run.ended'],
   monitor: (settings) => ({
     whole: { tally: EMPTY_TALLY, hasHadTrouble: false },
-    child: NEW_CHILD,
+    child: INITIAL_CHILD_FACTS,
     step(before, childBefore, observation, membership) {
       const { tally, child } = tallyAfter(before.tally, childBefore, observation, membership, settings.witness);
       const whole: GlobalState = { tally, hasHadTrouble: before.hasHadTrouble || isTrouble(observation) };
@@ -83,7 +83,7 @@ function areAssumptionsMet({ assumptions }: RunEnd, { readings }: MonitorSetting
   return childrenCanPost && partiesRetry && logComesBack && (somePartyDecides || readings.A7 === 'off');
 }
 
-function isClosed(tally: Tally, end: RunEnd, settings: MonitorSettings): Truth {
+function isClosed(tally: Tally, end: RunEnd, settings: MonitorSettings): YesNoOrPerhaps {
   if (mayAllPromisesHaveEnded(tally)) return 'perhaps';
   if (tally.openPromises > 0) return 'no';
   if (hasTakenEffect(tally) || isAllowedPartialEnd(tally, end, settings)) return 'yes';
@@ -98,7 +98,7 @@ const mayAllPromisesHaveEnded = ({ openPromises, perhapsLost, showsLosses }: Tal
 const hasTakenEffect = ({ posted, needed, required }: Tally): boolean =>
   posted >= needed && (posted > 0 || required === 0);
 
-function isAborted({ posted, log }: Tally, { presumedAbort }: MonitorSettings): Truth {
+function isAborted({ posted, log }: Tally, { presumedAbort }: MonitorSettings): YesNoOrPerhaps {
   if (posted > 0) return 'no';
   /** Under presumed abort, ABORT is never written, so the absence of COMMIT is enough. */
   if (presumedAbort && logHolds(log, 'COMMIT') !== 'yes') return 'yes';

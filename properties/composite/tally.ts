@@ -2,12 +2,23 @@
  * A tally counts the required children by phase, for the monitors that check all children together, such as T1 and T2. It holds numbers and
  * no names, so that a monitor's state does not depend on the order of the children.
  */
-import { type JoinOutcome, minPostsOf, outcomeOf, parseJoinRule } from '../../model/composite/join-rule.ts';
+import {
+  type JoinOutcome,
+  minPostsOf,
+  parseJoinRule,
+  successStateOfJoinRule,
+} from '../../model/composite/join-rule.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ChildMembership, TraceSource } from '../property.ts';
-import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter } from './known-log.ts';
+import { KNOWN_LOG_OBSERVATIONS, type KnownLog, knownLogAfter } from './known-log.ts';
 import { countPostOnly, countRequired } from './listed-children.ts';
-import { CHILD_TYPES, type ChildFacts, cannotPost, childAfter, isPromised } from './promise.ts';
+import {
+  CHILD_PHASE_OBSERVATIONS,
+  type ChildFacts,
+  cannotPost,
+  childFactsAfter,
+  isPromiseStillOpen,
+} from './promise.ts';
 
 export interface Tally {
   /** This is the number of required children, or null until the trace has listed them. */
@@ -44,7 +55,7 @@ export const EMPTY_TALLY: Tally = {
 };
 
 /** `tallyAfter` reads these observations. */
-export const TALLY_TYPES = [...CHILD_TYPES, ...KNOWN_LOG_TYPES] as const;
+export const TALLY_OBSERVATIONS = [...CHILD_PHASE_OBSERVATIONS, ...KNOWN_LOG_OBSERVATIONS] as const;
 
 /** Returns the tally after an observation, and the new facts of the child that the observation is about. */
 export function tallyAfter(
@@ -54,7 +65,7 @@ export function tallyAfter(
   membership: ChildMembership,
   traceSource: TraceSource,
 ): { readonly tally: Tally; readonly child: ChildFacts } {
-  const child = childAfter(childBefore, observation, traceSource);
+  const child = childFactsAfter(childBefore, observation, traceSource);
   const counts = withListedChildren(withChangeOfPhase(before, childBefore, child), observation);
   const showsLosses = before.showsLosses || (traceSource === 'recorder' && observation.type === 'dropped');
   const log = knownLogAfter(before.log, observation, traceSource);
@@ -64,7 +75,8 @@ export function tallyAfter(
 }
 
 /** Counts the children that will not post. Once any child cannot, the coordinator no longer tries the post-only children. */
-export const givenUp = (tally: Tally): number => tally.cannotPost + (tally.cannotPost > 0 ? tally.untried : 0);
+export const countThatWillNotPost = (tally: Tally): number =>
+  tally.cannotPost + (tally.cannotPost > 0 ? tally.untried : 0);
 
 /** Only the first `composite.issued` counts. An unknown join rule is treated as ALL_REQUIRED. */
 function withListedChildren(before: Tally, observation: Observation): Tally {
@@ -75,7 +87,7 @@ function withListedChildren(before: Tally, observation: Observation): Tally {
     ...before,
     required,
     needed: minPostsOf(rule, required),
-    outcome: outcomeOf(rule),
+    outcome: successStateOfJoinRule(rule),
     untried: countPostOnly(observation),
   };
 }
@@ -92,7 +104,7 @@ function withChangeOfPhase(before: Tally, from: ChildFacts, to: ChildFacts): Tal
     needed: Math.max(0, before.needed - readOnly),
     posted: before.posted + changeIn(({ phase }) => phase === 'posted'),
     cannotPost: before.cannotPost + changeIn(cannotPost),
-    openPromises: before.openPromises + changeIn(isPromised),
+    openPromises: before.openPromises + changeIn(isPromiseStillOpen),
     perhapsLost: before.perhapsLost + changeIn(({ phase }) => phase === 'perhaps lost'),
   };
 }

@@ -9,7 +9,7 @@
  * - `T_close`: after COMMIT, the children have posted.
  */
 import { defineProperty } from '../property.ts';
-import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
+import { decisionProvenBy, isOfSecondRegister, LOG_ANSWER_OBSERVATIONS } from './evidence.ts';
 
 /** The numbers count required children. All but the first count those that are in the `stage` of that name. */
 interface GlobalState {
@@ -58,7 +58,7 @@ export const TB = defineProperty<GlobalState, Child>({
   observes: [
     'composite.issued',
     'log.effective',
-    ...EVIDENCE_TYPES,
+    ...LOG_ANSWER_OBSERVATIONS,
     'prepare.received',
     'prepared',
     'rejected',
@@ -88,7 +88,7 @@ export const TB = defineProperty<GlobalState, Child>({
         /** Our engines show when the log changes; a recorded trace may only show what a party learned from it. */
         case 'log.answered':
         case 'certificate.accepted': {
-          const learned = traceSource === 'recorder' ? evidenceOf(observation) : undefined;
+          const learned = traceSource === 'recorder' ? decisionProvenBy(observation) : undefined;
           return { whole: learned === undefined ? whole : { ...whole, log: learned }, child };
         }
         case 'prepare.received':

@@ -6,19 +6,19 @@
  * about each child, as ghost variables do. `PER_CHILD_PREDICATES` states each property as a predicate on these facts. If the
  * predicate is true of every child, the property holds. If it is false, the property is merely not proved.
  */
-import type { Group as KindOfChild } from '../../model/outputs.ts';
+import type { ChildGroup as KindOfChild } from '../../model/outputs.ts';
 import { type CompositePropertyId, defineProperty } from '../property.ts';
 import { type KnownLog, knownLogAfter } from './known-log.ts';
-import { type ChildFacts, cannotPost, childAfter, isPromised, NEW_CHILD } from './promise.ts';
+import { type ChildFacts, cannotPost, childFactsAfter, INITIAL_CHILD_FACTS, isPromiseStillOpen } from './promise.ts';
 import { T1 } from './t1.ts';
-import { TALLY_TYPES } from './tally.ts';
-import { isAllowedActByHand } from './without-log.ts';
+import { TALLY_OBSERVATIONS } from './tally.ts';
+import { isAllowedOperatorOverride } from './without-log.ts';
 
 /**
  * These monitors count no children, so a proof can run them as they are. The prover searches once for each row. The monitors of a row
  * remember similar things, so running them together adds few states.
  */
-export const UNCOUNTED: readonly (readonly CompositePropertyId[])[] = [
+export const GROUPS_OF_NON_COUNTING_PROPERTIES: readonly (readonly CompositePropertyId[])[] = [
   ['I1', 'I2', 'I3', 'I4', 'NO-TIMEOUT-RELEASE', 'DUP', 'BIND', 'CUR', 'LIFE', 'HOLD', 'CODES', 'OPS', 'FENCE'],
   ['I1w', 'I2w', 'A2', 'A3', 'WIN', 'LIN'],
   ['A1'],
@@ -54,7 +54,7 @@ const isSplit = ({ someChildPosted, log }: GhostGlobalState, { facts, isStopped 
 export const GHOST = defineProperty<GhostGlobalState, GhostChild>({
   ...T1,
   id: 'ghost',
-  observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
+  observes: [...TALLY_OBSERVATIONS, 'stopped', 'operator.act'],
   monitor: ({ witness: traceSource, readings: { profile } }) => ({
     whole: {
       log: 'UNSEEN',
@@ -64,14 +64,14 @@ export const GHOST = defineProperty<GhostGlobalState, GhostChild>({
       hasUnattributedAct: false,
       byHand: false,
     },
-    child: { facts: NEW_CHILD, hasPromised: false, hasLost: false, isStopped: false },
+    child: { facts: INITIAL_CHILD_FACTS, hasPromised: false, hasLost: false, isStopped: false },
     step(before, childBefore, observation, membership) {
-      if (before.byHand || isAllowedActByHand(observation, profile))
+      if (before.byHand || isAllowedOperatorOverride(observation, profile))
         return { whole: { ...before, byHand: true }, child: childBefore };
-      const facts = childAfter(childBefore.facts, observation, traceSource);
+      const facts = childFactsAfter(childBefore.facts, observation, traceSource);
       const child: GhostChild = {
         facts,
-        hasPromised: childBefore.hasPromised || isPromised(facts),
+        hasPromised: childBefore.hasPromised || isPromiseStillOpen(facts),
         hasLost: childBefore.hasLost || facts.phase === 'lost',
         isStopped: childBefore.isStopped || observation.type === 'stopped',
       };
@@ -94,13 +94,16 @@ export const GHOST = defineProperty<GhostGlobalState, GhostChild>({
  * Returns whether the children can close the composite without a coordinator: the log has a decision, or a required child has promised and
  * so has a timer. Until then T2 assumes that a coordinator runs (A7).
  */
-export const isStarted = ({ wasDecided }: GhostGlobalState, { hasPromised }: GhostChild, kind: KindOfChild): boolean =>
-  wasDecided || (hasPromised && kind !== 'optional');
+export const canCloseWithoutCoordinator = (
+  { wasDecided }: GhostGlobalState,
+  { hasPromised }: GhostChild,
+  kind: KindOfChild,
+): boolean => wasDecided || (hasPromised && kind !== 'optional');
 
 /** T1 and NoSplit are exercised only once a child has posted. */
 export const hasPosted = ({ someChildPosted }: GhostGlobalState): boolean => someChildPosted;
 
-export const OF_EVERY_CHILD = {
+export const PER_CHILD_PREDICATES = {
   T1: ({ someChildPosted, hasUnattributedAct }, { hasLost }) => !hasUnattributedAct && !(someChildPosted && hasLost),
   NoSplit: (whole, child) => !whole.hasUnattributedAct && !whole.wasSplit && !isSplit(whole, child),
   /** This is the goal that every run must reach, if the composite needs every required child to post. */
@@ -109,6 +112,6 @@ export const OF_EVERY_CHILD = {
     if (hasGhostLostTrack || log === 'EMPTY') return false;
     if (kind === 'optional') return true;
     if (log === 'COMMIT') return facts.phase === 'posted' || facts.phase === 'read only';
-    return !someChildPosted && !isPromised(facts);
+    return !someChildPosted && !isPromiseStillOpen(facts);
   },
 } as const satisfies Record<string, (whole: GhostGlobalState, child: GhostChild, kind: KindOfChild) => boolean>;

@@ -6,8 +6,8 @@
 import type { Decision } from '../../model/names.ts';
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
-import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
-import { accessesAfter, type ShownAccesses, showsAccesses } from './shown-accesses.ts';
+import { decisionProvenBy, isOfSecondRegister, LOG_ANSWER_OBSERVATIONS } from './evidence.ts';
+import { type ShownLogAccesses, shownAccessesAfter, showsAllLogAccesses } from './shown-accesses.ts';
 
 /** For each party other than a child, this has the decision that the party has got from the log since its last crash. */
 type Known = Readonly<Record<string, Decision>>;
@@ -16,7 +16,7 @@ type Known = Readonly<Record<string, Decision>>;
 interface GlobalState {
   readonly known: Known;
   /** This says what the trace has shown of the log: nothing yet, `changes only` of its value, or all accesses. */
-  readonly accesses: ShownAccesses;
+  readonly accesses: ShownLogAccesses;
   /** This is the decision that the register was seen to take. It counts as evidence if the trace shows no accesses. */
   readonly written: Decision | null;
   /** A decision was sent before the trace showed any access. That is a violation if the trace shows one later. */
@@ -38,7 +38,7 @@ export const WIN = defineProperty<GlobalState, null>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'a decision is sent',
-  observes: [...EVIDENCE_TYPES, 'log.invoked', 'log.effective', 'decision.sent', 'crashed'],
+  observes: [...LOG_ANSWER_OBSERVATIONS, 'log.invoked', 'log.effective', 'decision.sent', 'crashed'],
   monitor: ({ witness: traceSource, presumedAbort }) => ({
     whole: { known: {}, accesses: 'none yet', written: null, isVerdictDeferred: false },
     child: null,
@@ -46,7 +46,7 @@ export const WIN = defineProperty<GlobalState, null>({
       const { party } = observation;
       const whole = traceSource === 'recorder' ? withRecordedLog(before, observation) : before;
       const { known } = whole;
-      if (whole.isVerdictDeferred && showsAccesses(whole.accesses)) return { whole, child, violated: true };
+      if (whole.isVerdictDeferred && showsAllLogAccesses(whole.accesses)) return { whole, child, violated: true };
       if (observation.role === 'child') return { whole, child };
       switch (observation.type) {
         case 'crashed':
@@ -60,13 +60,13 @@ export const WIN = defineProperty<GlobalState, null>({
           const isPresumed = presumedAbort && value === 'ABORT' && !isCommitInLog;
           const wasSeenWritten = whole.accesses === 'changes only' && whole.written === value;
           const lacksEvidence = known[party] !== value && !isPresumed && !wasSeenWritten;
-          const mayAccessBeOmitted = traceSource === 'recorder' && !showsAccesses(whole.accesses);
+          const mayAccessBeOmitted = traceSource === 'recorder' && !showsAllLogAccesses(whole.accesses);
           if (!lacksEvidence || !mayAccessBeOmitted) return { whole, child, exercised: true, violated: lacksEvidence };
           const deferred = { ...whole, isVerdictDeferred: true };
           return { whole: deferred, child, exercised: true, unjudged: true, lacks: ACCESS };
         }
         default: {
-          const evidence = evidenceOf(observation);
+          const evidence = decisionProvenBy(observation);
           return {
             whole: evidence === undefined ? whole : { ...whole, known: withParty(known, party, evidence) },
             child,
@@ -81,7 +81,7 @@ export const WIN = defineProperty<GlobalState, null>({
 
 /** Notes what a recorded trace shows of the log. */
 function withRecordedLog(before: GlobalState, observation: Observation): GlobalState {
-  const accesses = accessesAfter(before.accesses, observation, 'recorder');
+  const accesses = shownAccessesAfter(before.accesses, observation, 'recorder');
   if (observation.type !== 'log.effective' || isOfSecondRegister(observation)) return { ...before, accesses };
   const { value } = observation;
   return { ...before, accesses, written: value === 'COMMIT' || value === 'ABORT' ? value : before.written };

@@ -11,8 +11,9 @@ type Profile = SwitchValue<'profile'>;
 export const hasNoLog = (profile: Profile): boolean => profile === 'mitigation_nocdl';
 
 /** Returns whether the value of an `operator.act` is labelled as unproven. */
-export const isUnproven = (value: string): boolean => value === 'post, unproven' || value === 'release, unproven';
+export const isLabelledUnproven = (value: string): boolean =>
+  value === 'post, unproven' || value === 'release, unproven';
 
 /** Returns whether an operator acts by hand and may do so. A person has then decided, and the protocol guarantees no more. */
-export const isAllowedActByHand = (observation: Observation, profile: Profile): boolean =>
-  hasNoLog(profile) && observation.type === 'operator.act' && isUnproven(observation.value);
+export const isAllowedOperatorOverride = (observation: Observation, profile: Profile): boolean =>
+  hasNoLog(profile) && observation.type === 'operator.act' && isLabelledUnproven(observation.value);

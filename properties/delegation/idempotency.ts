@@ -2,7 +2,7 @@
  * These properties make sure that a repeated request does not compensate again. GATE-DOUBLE: no effect is reversed twice. GATE-KEY: the
  * delegator keeps its idempotency key. GATE-REPEAT: the organization gives the same response under the same key.
  */
-import type { Testimony } from '../../model/delegation/vocabulary.ts';
+import type { StatedOutcome } from '../../model/delegation/vocabulary.ts';
 import { defineProperty } from '../property.ts';
 
 interface Counts {
@@ -62,7 +62,7 @@ export const GATE_KEY = defineProperty<number | null, null>({
 });
 
 /** The monitor's state has, for each key, what the first answer under it `says`. */
-export const GATE_REPEAT = defineProperty<Readonly<Record<string, Testimony>>, null>({
+export const GATE_REPEAT = defineProperty<Readonly<Record<string, StatedOutcome>>, null>({
   id: 'GATE-REPEAT',
   rule: 'The organization gives the same answer each time it is asked under the same key.',
   clauses: ['GATE-29'],

@@ -3,10 +3,10 @@
  * and only a person can end an open obligation.
  */
 import { defineProperty } from '../property.ts';
-import { NOTHING_OWED, OWED_TYPES, type Owed, owedAfter } from './owed.ts';
+import { COMPENSATION_OBSERVATIONS, type CompensationFacts, compensationFactsAfter, NOTHING_OWED } from './owed.ts';
 
 interface GlobalState {
-  readonly owed: Owed;
+  readonly owed: CompensationFacts;
   readonly isRevoked: boolean;
 }
 
@@ -18,13 +18,13 @@ export const GATE_IDREV = defineProperty<GlobalState, null>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'the identity is revoked while an obligation is open',
-  observes: [...OWED_TYPES, 'identity.revoked', 'budget.released'],
+  observes: [...COMPENSATION_OBSERVATIONS, 'identity.revoked', 'budget.released'],
   monitor: ({ witness: traceSource }) => ({
     whole: { owed: NOTHING_OWED, isRevoked: false },
     child: null,
     step({ owed, isRevoked }, child, observation) {
       const after: GlobalState = {
-        owed: owedAfter(owed, observation, traceSource),
+        owed: compensationFactsAfter(owed, observation, traceSource),
         isRevoked: isRevoked || observation.type === 'identity.revoked',
       };
       const isEvidence = observation.type === 'evidence.received' && observation.accepted;

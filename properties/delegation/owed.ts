@@ -4,15 +4,15 @@
  * settles it.
  */
 import {
-  isProvenInapplicable,
+  cancelLeavesNoEffects,
   OPEN_OBLIGATIONS,
+  type StatedOutcome,
   type TerminalStatus,
-  type Testimony,
 } from '../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import type { TraceSource } from '../property.ts';
 
-export interface Owed {
+export interface CompensationFacts {
   /** The delegation gate applies to every task, unless the task is read-only or both sides share a coordinator (GATE-14). */
   readonly applies: boolean;
   /** The delegator has canceled the task. */
@@ -25,7 +25,7 @@ export interface Owed {
   readonly isSettled: boolean;
 }
 
-export const NOTHING_OWED: Owed = {
+export const NOTHING_OWED: CompensationFacts = {
   applies: true,
   isRevoked: false,
   receivedStatus: null,
@@ -33,7 +33,7 @@ export const NOTHING_OWED: Owed = {
   isSettled: false,
 };
 
-export const OWED_TYPES = [
+export const COMPENSATION_OBSERVATIONS = [
   'writeoff.decided',
   'task.delegated',
   'cancel.sent',
@@ -43,15 +43,19 @@ export const OWED_TYPES = [
 ] as const satisfies readonly ObservationType[];
 
 /** Returns whether a statement says that everything was reversed, or that there was nothing to reverse. */
-export const saysNoEffectRemains = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
+export const saysNoEffectRemains = (says: StatedOutcome): boolean => says === 'reversed' || says === 'nothing';
 
-export function owedAfter(before: Owed, observation: Observation, traceSource: TraceSource): Owed {
+export function compensationFactsAfter(
+  before: CompensationFacts,
+  observation: Observation,
+  traceSource: TraceSource,
+): CompensationFacts {
   switch (observation.type) {
     /** A recorded trace may show a person's decision but not the resulting entry. */
     case 'writeoff.decided':
       return traceSource === 'recorder' ? { ...before, isOpen: false, isSettled: true } : before;
     case 'task.delegated':
-      return { ...before, applies: !isProvenInapplicable(observation) };
+      return { ...before, applies: !cancelLeavesNoEffects(observation) };
     case 'cancel.sent':
       return { ...before, isRevoked: true };
     case 'status.received':
@@ -74,8 +78,12 @@ export function owedAfter(before: Owed, observation: Observation, traceSource: T
 }
 
 /** A task that was canceled, or has ended without success, keeps its budget until it is settled (GATE-15). */
-export const mustBeSettled = ({ applies, isRevoked, receivedStatus: heard }: Owed): boolean =>
-  applies && (isRevoked || (heard !== null && heard !== 'completed'));
+export const needsSettlementBeforeRelease = ({
+  applies,
+  isRevoked,
+  receivedStatus: heard,
+}: CompensationFacts): boolean => applies && (isRevoked || (heard !== null && heard !== 'completed'));
 
 /** Returns whether the task has ended, and no compensation is due. */
-export const isDone = (owed: Owed): boolean => owed.receivedStatus !== null && !mustBeSettled(owed);
+export const hasEndedOwingNothing = (owed: CompensationFacts): boolean =>
+  owed.receivedStatus !== null && !needsSettlementBeforeRelease(owed);

@@ -6,11 +6,19 @@
 import { OPEN_OBLIGATIONS, RESEND_TIMER_NAMES as RETRY_TIMERS } from '../../model/delegation/vocabulary.ts';
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty, type MonitorStep, type TraceSource } from '../property.ts';
-import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter, saysNoEffectRemains } from './owed.ts';
+import {
+  COMPENSATION_OBSERVATIONS,
+  type CompensationFacts,
+  compensationFactsAfter,
+  hasEndedOwingNothing,
+  NOTHING_OWED,
+  needsSettlementBeforeRelease,
+  saysNoEffectRemains,
+} from './owed.ts';
 
 interface Release {
   /** This says whether the task was canceled (`isRevoked`), which end the delegator has learned, and whether the delegation gate `applies`. */
-  readonly owed: Owed;
+  readonly owed: CompensationFacts;
   /** The task has ended in the organization's own record. The delegator may not know that yet. */
   readonly hasTaskEnded: boolean;
   /**
@@ -34,7 +42,7 @@ function releaseAfter(before: Release, observation: Observation, traceSource: Tr
     observation.type === 'evidence.received' && observation.flaw !== undefined && traceSource !== 'harness';
   const sendsEvidence = observation.type === 'evidence.sent' && saysNoEffectRemains(observation.says);
   return {
-    owed: isVoid ? before.owed : owedAfter(before.owed, observation, traceSource),
+    owed: isVoid ? before.owed : compensationFactsAfter(before.owed, observation, traceSource),
     isWriteOffDecided: before.isWriteOffDecided || observation.type === 'writeoff.decided',
     hasTaskEnded: before.hasTaskEnded || observation.type === 'task.status',
     mayHaveEvidence:
@@ -49,9 +57,9 @@ const MISSING_STATUS_LINE = '"status.received": what the delegator had heard of 
 
 function verdictOnRelease(state: Release): Omit<MonitorStep<Release, null>, 'whole' | 'child'> {
   const { owed, hasTaskEnded, mayHaveEvidence } = state;
-  if (owed.isSettled) return { exercised: mustBeSettled(owed) };
+  if (owed.isSettled) return { exercised: needsSettlementBeforeRelease(owed) };
   const seemsToRun = owed.applies && owed.receivedStatus === null && !owed.isRevoked;
-  const isTooEarly = mustBeSettled(owed) || (seemsToRun && !hasTaskEnded);
+  const isTooEarly = needsSettlementBeforeRelease(owed) || (seemsToRun && !hasTaskEnded);
   if (isTooEarly)
     return { exercised: true, violated: !mayHaveEvidence, unjudged: mayHaveEvidence, lacks: MISSING_EVIDENCE_LINE };
   /** If the task has ended but seems to run, the trace may omit the status that told the delegator of a success. */
@@ -78,7 +86,7 @@ export const GATE_RELEASE = defineProperty<Release, null>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'the budget of a running, revoked or failed task is freed',
-  observes: [...OWED_TYPES, 'task.status', 'evidence.sent', 'budget.released'],
+  observes: [...COMPENSATION_OBSERVATIONS, 'task.status', 'evidence.sent', 'budget.released'],
   monitor: ({ witness: traceSource }) => ({
     whole: { owed: NOTHING_OWED, hasTaskEnded: false, mayHaveEvidence: false, isWriteOffDecided: false },
     child: null,
@@ -93,7 +101,7 @@ export const GATE_RELEASE = defineProperty<Release, null>({
 interface Timeout {
   /** The delegator is reacting to a timeout, which is no evidence of compensation. */
   readonly isTimeout: boolean;
-  readonly owed: Owed;
+  readonly owed: CompensationFacts;
 }
 
 /** Returns whether the delegator is reacting to a timeout after this observation of its own. */
@@ -114,7 +122,7 @@ export const GATE_TIMEOUT = defineProperty<Timeout, null>({
   scope: 'listed',
   exercisedWhen: 'the time of the organization is over, and it has not answered about compensation',
   observes: [
-    ...OWED_TYPES,
+    ...COMPENSATION_OBSERVATIONS,
     'timer.fired',
     'stepped',
     'cancel.refused',
@@ -126,13 +134,13 @@ export const GATE_TIMEOUT = defineProperty<Timeout, null>({
     whole: { isTimeout: false, owed: NOTHING_OWED },
     child: null,
     step(before, child, observation) {
-      const owed = owedAfter(before.owed, observation, traceSource);
+      const owed = compensationFactsAfter(before.owed, observation, traceSource);
       if (observation.role === 'organization') return { whole: { ...before, owed }, child };
       const isTimeout = isTimeoutAfter(before.isTimeout, observation);
       /** A recorded trace may omit the decision that has led to a write-off. */
       const closesObligation =
         traceSource === 'model' && observation.type === 'obligation' && !OPEN_OBLIGATIONS.includes(observation.state);
-      const isNothingOwed = before.owed.isSettled || isDone(before.owed);
+      const isNothingOwed = before.owed.isSettled || hasEndedOwingNothing(before.owed);
       return {
         whole: { isTimeout, owed },
         child,
@@ -145,7 +153,7 @@ export const GATE_TIMEOUT = defineProperty<Timeout, null>({
 });
 
 /** GATE-SKIP catches the opposite mistake: to keep the budget, or to ask for compensation, although none is due. */
-export const GATE_SKIP = defineProperty<Owed, null>({
+export const GATE_SKIP = defineProperty<CompensationFacts, null>({
   id: 'GATE-SKIP',
   rule: 'A task that succeeded, or that cannot have effects, is neither blocked nor compensated.',
   clauses: ['GATE-02', 'GATE-14', 'GATE-38'],
@@ -153,18 +161,19 @@ export const GATE_SKIP = defineProperty<Owed, null>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'such a task ends, and its budget is freed or refused',
-  observes: [...OWED_TYPES, 'budget.released', 'release.refused', 'compensation.requested'],
+  observes: [...COMPENSATION_OBSERVATIONS, 'budget.released', 'release.refused', 'compensation.requested'],
   monitor: ({ witness: traceSource }) => ({
     whole: NOTHING_OWED,
     child: null,
     step(whole, child, observation) {
-      const after = owedAfter(whole, observation, traceSource);
+      const after = compensationFactsAfter(whole, observation, traceSource);
       const violated =
-        isDone(after) && (observation.type === 'release.refused' || observation.type === 'compensation.requested');
+        hasEndedOwingNothing(after) &&
+        (observation.type === 'release.refused' || observation.type === 'compensation.requested');
       return {
         whole: after,
         child,
-        exercised: violated || (isDone(after) && observation.type === 'budget.released'),
+        exercised: violated || (hasEndedOwingNothing(after) && observation.type === 'budget.released'),
         violated,
       };
     },

@@ -79,7 +79,7 @@ function effectsWords(effects: ObservationOf<'effects.seen'>['effects']): string
  * Returns the phrase for an observation of a delegated task, without its party, or undefined for any other observation. Saved failures
  * contain these phrases, so copy one to `../stored-words.ts` before you reword it.
  */
-export function delegationWords(observation: Observation): string | undefined {
+export function delegationPhraseOf(observation: Observation): string | undefined {
   switch (observation.type) {
     case 'task.created':
       return 'begins the task';
@@ -161,7 +161,7 @@ export function delegationWords(observation: Observation): string | undefined {
  * Returns the side that an observation's arrow points to. The result is null for a step without an arrow, and undefined for any other
  * observation.
  */
-export function reachedBy(observation: Observation): 'organization' | 'delegator' | null | undefined {
+export function delegationArrowTarget(observation: Observation): 'organization' | 'delegator' | null | undefined {
   switch (observation.type) {
     case 'cancel.sent':
     case 'cancel.received':

@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * CEF-COO-01: a coordinator that is also a sink needs care, because its word about the child is not the child's
@@ -9,7 +9,7 @@ export const coordinatorRole: LintRule = {
   level: 'SHOULD',
   clauses: ['CEF-COO-01', 'CEF-DIG-24'],
   check: (document) =>
-    perChild(document, ({ child_id, sink }, index) =>
+    mistakesOfChildren(document, ({ child_id, sink }, index) =>
       sink.sink_id === document.coordinator.coordinator_id
         ? {
             pointer: childPointer(index, 'sink', 'sink_id'),

@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * AMB-31: the coordinator's deadline must be shorter than each required child's TTL, or that child's timer may abort the composite before
@@ -9,7 +9,7 @@ export const deadlineBeforeTtl: LintRule = {
   level: 'SHOULD',
   clauses: ['AMB-31', 'CEF-COO-04', 'CEF-TIM-01'],
   check: (document) =>
-    perChild(document, (child, index) => {
+    mistakesOfChildren(document, (child, index) => {
       if (!child.required || document.deadline_ms < child.ttl_ms) return undefined;
       return {
         pointer: childPointer(index, 'ttl_ms'),

@@ -3,22 +3,22 @@ import type { CompositeDocument } from '../../model/composite/composite-document
 import type { Switches } from '../../model/composite/switches.ts';
 import { pointerOf } from '../../model/input.ts';
 import type { LintFinding } from '../results/lint-result.ts';
-import type { Cited } from '../results/plain.ts';
+import type { ClauseOrAmbiguityId } from '../results/plain.ts';
 
-export type { Cited, LintFinding };
+export type { ClauseOrAmbiguityId, LintFinding };
 
 /** A mistake is a finding without the fields of its rule. It has `clauses` only if it is about other clauses than the rule as a whole. */
 export interface LintMistake {
   readonly pointer: string;
   readonly message: string;
   readonly remedy: string;
-  readonly clauses?: readonly Cited[];
+  readonly clauses?: readonly ClauseOrAmbiguityId[];
 }
 
 export interface LintRule {
   readonly id: string;
   readonly level: LintFinding['level'];
-  readonly clauses: readonly Cited[];
+  readonly clauses: readonly ClauseOrAmbiguityId[];
   /** `switches` are the readings of the draft, for rules that depend on one. */
   readonly check: (document: CompositeDocument, switches: Switches) => readonly LintMistake[];
 }
@@ -32,7 +32,7 @@ export function isStrict(document: CompositeDocument): boolean {
 }
 
 /** Returns one mistake for each child that `judge` objects to, in the order of the document. */
-export function perChild(
+export function mistakesOfChildren(
   document: CompositeDocument,
   judge: (child: CompositeDocument['children'][number], index: number) => LintMistake | undefined,
 ): readonly LintMistake[] {

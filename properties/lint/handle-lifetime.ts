@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * AMB-31: a handle should live at least as long as its child's TTL. Its expiry matters only at the prepare, but a handle that expires
@@ -9,7 +9,7 @@ export const handleLifetime: LintRule = {
   level: 'SHOULD',
   clauses: ['AMB-31', 'CEF-DIG-05'],
   check: (document) =>
-    perChild(document, (child, index) => {
+    mistakesOfChildren(document, (child, index) => {
       const { handle } = child;
       if (handle === undefined || handle.expiresAt <= document.issued_at) return undefined;
       const lifetime = handle.expiresAt - document.issued_at;

@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * CEF-DIG-15 demands a reuse policy that fits the kind of effect. A child's handle that is used up authorizes nothing more (CEF-DIG-23),
@@ -9,7 +9,7 @@ export const handleReusePolicy: LintRule = {
   level: 'MUST',
   clauses: ['CEF-DIG-15', 'CEF-DIG-23', 'CEF-DIG-25'],
   check: (document) =>
-    perChild(document, (child, index) => {
+    mistakesOfChildren(document, (child, index) => {
       const policy = child.handle?.reusePolicy;
       if (policy === undefined || policy === 'SINGLE_USE') return undefined;
       return {

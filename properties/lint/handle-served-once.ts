@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /** CEF-DIG-25, CEF-DIG-10: no two handles of a document may have the same id, because a sink records used handles by their ids. */
 export const handleServedOnce: LintRule = {
@@ -7,7 +7,7 @@ export const handleServedOnce: LintRule = {
   clauses: ['CEF-DIG-25', 'CEF-DIG-10', 'CEF-DIG-23'],
   check: (document) => {
     const ids = document.children.map((child) => child.handle?.handleId);
-    return perChild(document, (child, index) => {
+    return mistakesOfChildren(document, (child, index) => {
       const id = child.handle?.handleId;
       if (id === undefined) return undefined;
       const first = ids.indexOf(id);

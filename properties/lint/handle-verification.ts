@@ -1,6 +1,6 @@
 import { verificationOfChildren } from '../../model/composite/document-verification.ts';
 import type { Verification } from '../../model/names.ts';
-import { type Cited, childPointer, type LintRule, perChild } from './finding.ts';
+import { type ClauseOrAmbiguityId, childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * CEF-DIG-11 to CEF-DIG-16: verifies each handle as its sink would at `issued_at`. Lint has no clock, and a handle that
@@ -12,7 +12,7 @@ export const handleVerification: LintRule = {
   clauses: ['CEF-DIG-11', 'CEF-DIG-12', 'CEF-DIG-13', 'CEF-DIG-14', 'CEF-DIG-16'],
   check: (document) => {
     const verdicts = verificationOfChildren(document, document.issued_at);
-    return perChild(document, (child, index) => {
+    return mistakesOfChildren(document, (child, index) => {
       const verdict = verdicts[index];
       if (child.handle === undefined || verdict === undefined || verdict.verification === 'ok') return undefined;
       return {
@@ -31,7 +31,7 @@ export const handleVerification: LintRule = {
  */
 type Refusal = Exclude<Verification, 'ok'>;
 
-const CLAUSES: Readonly<Record<Refusal, readonly Cited[]>> = {
+const CLAUSES: Readonly<Record<Refusal, readonly ClauseOrAmbiguityId[]>> = {
   'EF-023': ['CEF-DIG-11', 'CEF-COD-01', 'CEF-PRE-03'],
   'EF-040': ['CEF-DIG-16', 'CEF-DIG-12', 'CEF-DIG-13', 'CEF-DIG-14', 'CEF-DIG-10', 'CEF-COD-02'],
   'EF-041': ['CEF-DIG-16', 'CEF-PRE-11', 'AMB-31'],

@@ -1,4 +1,4 @@
-import { childPointer, isStrict, type LintRule, perChild } from './finding.ts';
+import { childPointer, isStrict, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /** CEF-PRE-18: a sink that cannot see a part of an act cannot verify that this is the act that it promised. */
 export const hiddenFields: LintRule = {
@@ -7,7 +7,7 @@ export const hiddenFields: LintRule = {
   clauses: ['CEF-PRE-18', 'CEF-PRE-16'],
   check: (document) => {
     if (!isStrict(document)) return [];
-    return perChild(document, ({ child_id, required, sink }, index) => {
+    return mistakesOfChildren(document, ({ child_id, required, sink }, index) => {
       const hidden = sink.hidden_fields ?? [];
       if (!required || hidden.length === 0) return undefined;
       return {

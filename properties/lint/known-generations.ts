@@ -1,5 +1,5 @@
 import { pointerOf } from '../../model/input.ts';
-import { nearestText } from '../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../model/nearest-name.ts';
 import type { LintRule } from './finding.ts';
 
 /**
@@ -17,7 +17,7 @@ export const knownGenerations: LintRule = {
       .filter((id) => !ids.includes(id))
       .map((id) => ({
         pointer: pointerOf(['generations', id]),
-        message: `A generation is given for "${id}", which is no child of this composite; ${nearestText(id, ids)}.`,
+        message: `A generation is given for "${id}", which is no child of this composite; ${nearestNameAdvice(id, ids)}.`,
         remedy: `Use one of the child ids: ${ids.map((known) => `"${known}"`).join(', ')}.`,
       }));
   },

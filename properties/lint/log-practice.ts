@@ -1,10 +1,15 @@
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
-import type { Cited, LintRule } from './finding.ts';
+import type { ClauseOrAmbiguityId, LintRule } from './finding.ts';
 
 type Log = NonNullable<CompositeDocument['log']>;
 type Practice = keyof Log & ('replicated_by_consensus' | 'writers_authenticated' | 'writers_recorded');
 
-const PRACTICES: readonly (readonly [practice: Practice, clause: Cited, defect: string, remedy: string])[] = [
+const PRACTICES: readonly (readonly [
+  practice: Practice,
+  clause: ClauseOrAmbiguityId,
+  defect: string,
+  remedy: string,
+])[] = [
   [
     'replicated_by_consensus',
     'CEF-LOG-12',

@@ -1,5 +1,5 @@
 import { joinRuleOf } from '../../model/composite/composite-document.ts';
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * CEF-JOIN-10, AMB-10: this rule warns of an optional child, since the composite digest covers that child although the all-or-nothing
@@ -15,7 +15,7 @@ export const optionalChildren: LintRule = {
     if (kind !== 'ALL_REQUIRED' && kind !== 'ALL_THEN_OPTIONAL') return [];
     const fate =
       kind === 'ALL_REQUIRED' ? 'is never driven under ALL_REQUIRED' : 'is tried only after all others took effect';
-    return perChild(document, (child, index) => {
+    return mistakesOfChildren(document, (child, index) => {
       if (child.required) return undefined;
       return {
         pointer: childPointer(index, 'required'),

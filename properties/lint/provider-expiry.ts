@@ -1,4 +1,4 @@
-import { childPointer, isStrict, type LintRule, perChild } from './finding.ts';
+import { childPointer, isStrict, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * In a strict composite, no provider of a required child may end a reservation by itself, as a card authorization
@@ -13,7 +13,7 @@ export const providerExpiry: LintRule = {
     /** Read literally, the Internet-Draft accepts such a provider. This switch selects that reading. */
     const isExpiryAllowed = switches.provider_autovoid === 'at_time';
     if (!isStrict(document) || isExpiryAllowed) return [];
-    return perChild(document, ({ child_id, required, sink }, index) => {
+    return mistakesOfChildren(document, ({ child_id, required, sink }, index) => {
       if (!required || sink.provider_expiry_ms === undefined) return undefined;
       return {
         pointer: childPointer(index, 'sink', 'provider_expiry_ms'),

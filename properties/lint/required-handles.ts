@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /** CEF-DIG-10: every required child needs a handle of its own. */
 export const requiredHandles: LintRule = {
@@ -6,7 +6,7 @@ export const requiredHandles: LintRule = {
   level: 'MUST',
   clauses: ['CEF-DIG-10'],
   check: (document) =>
-    perChild(document, (child, index) => {
+    mistakesOfChildren(document, (child, index) => {
       if (!child.required || child.handle !== undefined) return undefined;
       return {
         pointer: childPointer(index),

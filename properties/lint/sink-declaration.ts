@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /** CEF-DIG-02, CEF-PRE-12: a sink has the same properties for all of its children. */
 export const sinkDeclaration: LintRule = {
@@ -6,7 +6,7 @@ export const sinkDeclaration: LintRule = {
   level: 'MUST',
   clauses: ['CEF-PRE-12', 'CEF-DIG-02'],
   check: (document) =>
-    perChild(document, (child, index) => {
+    mistakesOfChildren(document, (child, index) => {
       const first = document.children.findIndex((other) => other.sink.sink_id === child.sink.sink_id);
       const other = document.children[first]?.sink ?? child.sink;
       const same = other.no_prepare === child.sink.no_prepare && other.sink_type === child.sink.sink_type;

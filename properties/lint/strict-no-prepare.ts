@@ -1,4 +1,4 @@
-import { childPointer, isStrict, type LintRule, perChild } from './finding.ts';
+import { childPointer, isStrict, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /** CEF-PRE-13, M-54: a sink that cannot reserve without posting cannot wait for a decision. */
 export const strictNoPrepare: LintRule = {
@@ -16,7 +16,7 @@ export const strictNoPrepare: LintRule = {
   ],
   check: (document) => {
     if (!isStrict(document)) return [];
-    return perChild(document, (child, index) => {
+    return mistakesOfChildren(document, (child, index) => {
       if (!child.required || !child.sink.no_prepare) return undefined;
       return {
         pointer: childPointer(index, 'sink', 'no_prepare'),

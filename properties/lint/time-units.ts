@@ -3,7 +3,7 @@
  * seconds, microseconds or nanoseconds. A handle's signature covers its times, so they cannot simply be converted.
  */
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
-import { unitOf as wrongUnitOf } from '../../model/files/times.ts';
+import { guessTimeUnit as wrongUnitOf } from '../../model/files/times.ts';
 import { childPointer, type LintRule } from './finding.ts';
 
 /** Returns one finding for each time in a wrong unit, and whether the times differ in their unit. `unit` is undefined for milliseconds. */

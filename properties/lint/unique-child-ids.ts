@@ -1,4 +1,4 @@
-import { childPointer, type LintRule, perChild } from './finding.ts';
+import { childPointer, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /** CEF-DIG-05, AMB-30: the digest sorts by child_id, and a handle names its child by it, so the ids must be unique. */
 export const uniqueChildIds: LintRule = {
@@ -7,7 +7,7 @@ export const uniqueChildIds: LintRule = {
   clauses: ['CEF-DIG-05', 'CEF-DIG-07', 'AMB-30'],
   check: (document) => {
     const ids = document.children.map((child) => child.child_id);
-    return perChild(document, (child, index) => {
+    return mistakesOfChildren(document, (child, index) => {
       const first = ids.indexOf(child.child_id);
       if (first === index) return undefined;
       return {

@@ -1,4 +1,4 @@
-import { childPointer, isStrict, type LintRule, perChild } from './finding.ts';
+import { childPointer, isStrict, type LintRule, mistakesOfChildren } from './finding.ts';
 
 /**
  * CEF-PRE-14: one sink that cannot prepare can post last. With a second one, every order leaves a window for a split.
@@ -10,7 +10,7 @@ export const unpreparedLast: LintRule = {
   check: (document) => {
     if (isStrict(document)) return [];
     const first = document.children.findIndex(({ required, sink }) => required && sink.no_prepare);
-    return perChild(document, ({ child_id, required, sink }, index) => {
+    return mistakesOfChildren(document, ({ child_id, required, sink }, index) => {
       if (!required || !sink.no_prepare || index === first) return undefined;
       const other = document.children[first]?.child_id ?? '';
       return {

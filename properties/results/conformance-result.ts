@@ -9,7 +9,7 @@ import { type Plain, propertyIdSchema } from './plain.ts';
 import { reasonsSchema } from './reasons/index.ts';
 import { REMARK_FIELDS, remarkSchema } from './remarks/index.ts';
 import { timelineSchema } from './timeline.ts';
-import { checkVerdictSchema, faultSchema } from './verdict.ts';
+import { checkVerdictSchema, couldNotRunCauseSchema } from './verdict.ts';
 
 /** This says how binding a clause of the specification is. */
 export const conformanceLevelSchema = z.enum(['MUST', 'SHOULD', 'MAY']);
@@ -123,7 +123,7 @@ export const randomResultSchema = z.object({
   found: z.array(foundScheduleResultSchema),
   /** Here `fault` says who is to blame: the target, its adapter, the harness, or a limit. */
   stuck: z
-    .object({ fault: faultSchema, why: z.string() })
+    .object({ fault: couldNotRunCauseSchema, why: z.string() })
     .nullable()
     .describe('Why the runs ended early, and whose fault it was; null if they did not.'),
   depth: z.int().optional().describe('The most faults in a schedule of a base scenario.'),
@@ -223,12 +223,12 @@ const partyResultSchema = z.object({
 });
 
 /** This says how much of the child's machine the cases covered: visited and total numbers. */
-export const pathsWalkedSchema = z.object({
+export const childMachineCoverageSchema = z.object({
   paths: z.tuple([z.int(), z.int()]),
   states: z.tuple([z.int(), z.int()]),
   transitions: z.tuple([z.int(), z.int()]),
 });
-export type PathsWalked = Plain<typeof pathsWalkedSchema>;
+export type ChildMachineCoverage = Plain<typeof childMachineCoverageSchema>;
 
 /** This says which clauses for its role an implementation keeps. */
 export const conformanceResultSchema = z.object({
@@ -267,7 +267,7 @@ export const conformanceResultSchema = z.object({
   isShortRun: z.literal(true).optional().describe('Only if `cases` has selected the short run of the suite.'),
   clauses: z.array(clauseResultSchema),
   cases: z.array(caseResultSchema),
-  coverage: pathsWalkedSchema,
+  coverage: childMachineCoverageSchema,
   random: randomResultSchema.nullable().describe('Null if no random schedules were requested.'),
   oddities: z.array(z.string()).describe('The texts of `remarks`.'),
   ...REMARK_FIELDS,

@@ -42,7 +42,7 @@ export const combinedEffort = (a: Effort, b: Effort): Effort => ({
  * Turns the section `limits` of a test file into an effort. Raising a limit in `harder` makes the test stronger, so a
  * policy lets it rise. Raising one in `laxer` lets more pass, so it may only fall. Any other limit may not change.
  */
-export function boundLimits<Limits extends Readonly<Record<string, number>>>(
+export function effortOfLimits<Limits extends Readonly<Record<string, number>>>(
   limits: Limits,
   { harder, laxer }: Readonly<Record<'harder' | 'laxer', readonly (keyof Limits)[]>>,
 ): Required<Pick<Effort, 'atLeast' | 'atMost'>> {

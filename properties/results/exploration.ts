@@ -13,17 +13,17 @@ export interface ExploredPlace {
   readonly timeline: Timeline;
   /** The steps so far have violated these properties. */
   readonly violated: readonly string[];
-  readonly goodEnd: GoodEnd;
+  readonly goodEnd: GoodEndReachability;
   /** The transaction has come to an end, although late messages, timers and faults may still follow. */
   readonly hasEnded?: boolean;
   /** No party can reach the decision log. */
   readonly isLogDown?: boolean;
   readonly next: readonly NextStep[];
-  readonly underway: readonly Underway[];
+  readonly underway: readonly PendingInputsOfParty[];
 }
 
 /** This says whether some path still ends without a violation: yes (`ahead`), no (`lost`), or too costly to find out (`unknown`). */
-export type GoodEnd = 'ahead' | 'lost' | 'unknown';
+export type GoodEndReachability = 'ahead' | 'lost' | 'unknown';
 
 export interface NextStep {
   /** This is the event that triggers the step, such as a timer. Steps that are different outcomes of one event share it. */
@@ -41,11 +41,11 @@ export interface NextStep {
   /** The step is a fault, such as a crash, so a run never has to take it. */
   readonly isMishap: boolean;
   readonly violates: readonly string[];
-  readonly goodEnd: GoodEnd;
+  readonly goodEnd: GoodEndReachability;
 }
 
 /** This lists what is on its way to a party, or will come to it by itself: messages, timers, and an access to the log. */
-export interface Underway {
+export interface PendingInputsOfParty {
   readonly party: string;
   readonly what: readonly string[];
 }

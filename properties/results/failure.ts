@@ -22,13 +22,13 @@ export const scheduleStepSchema = z
   .meta({ id: 'ScheduleStep' }) as z.ZodType<ScheduleStep>;
 
 /** Returns the number of each line's step, as the diagram of the run has it. */
-export const numbersOf = (schedule: readonly ScheduleStep[]): readonly (number | undefined)[] =>
+export const stepNumbersOfSchedule = (schedule: readonly ScheduleStep[]): readonly (number | undefined)[] =>
   schedule.some(({ number }) => number !== undefined)
     ? schedule.map(({ number }) => number)
     : schedule.map((_, index) => index + 1);
 
 export const stepCountOf = (schedule: readonly ScheduleStep[]): number =>
-  numbersOf(schedule).findLast((number) => number !== undefined) ?? 0;
+  stepNumbersOfSchedule(schedule).findLast((number) => number !== undefined) ?? 0;
 
 /** This is one counterexample, prepared for a reader. */
 export const failureSummarySchema = z

@@ -36,7 +36,7 @@ export const findingResultSchema = z.object({
 export type FindingResult = Plain<typeof findingResultSchema>;
 
 /** This is the search over pairs of literal readings, for violations that need both readings together. A result has it under `neighbours`. */
-export const neighboursResultSchema = z.object({
+export const readingPairsResultSchema = z.object({
   readings: z.array(z.string()),
   searches: z.int(),
   states: z.int(),
@@ -53,7 +53,7 @@ export const neighboursResultSchema = z.object({
     }),
   ),
 });
-export type NeighboursResult = Plain<typeof neighboursResultSchema>;
+export type ReadingPairsResult = Plain<typeof readingPairsResultSchema>;
 
 /** This is the run that shows an issue, and the search that confirms its repair. */
 const evidenceSchema = z.object({
@@ -84,7 +84,7 @@ export type ReviewIssue = Plain<typeof reviewIssueSchema>;
 
 export const findingsResultSchema = z.object({
   findings: z.array(findingResultSchema),
-  neighbours: neighboursResultSchema,
+  neighbours: readingPairsResultSchema,
   issues: z.array(reviewIssueSchema).optional().describe('The issues of the review that have a run.'),
 });
 export type FindingsResult = Plain<typeof findingsResultSchema>;

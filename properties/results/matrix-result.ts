@@ -8,12 +8,12 @@ import { type Plain, propertyIdSchema } from './plain.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
 /** This is a check that fails ("falls") under a mutation: a property, a set of fixed test vectors, or a lint rule. */
-export const fallSchema = z.object({
+export const catchingCheckSchema = z.object({
   by: z.string(),
   /** This is the length of the counterexample. One of T2, which says that every composite ends, may be an endless run. */
   steps: z.int().nullable().describe('Registry steps; null without a schedule, or if it never ends (T2).'),
 });
-export type Fall = Plain<typeof fallSchema>;
+export type CatchingCheck = Plain<typeof catchingCheckSchema>;
 
 /** This is one row of the matrix: a mutation, and everything that notices it. */
 export const matrixRowSchema = z.object({
@@ -38,7 +38,7 @@ export const matrixRowSchema = z.object({
     .string()
     .nullable()
     .describe('For `equivalent`, the reason; if no property fails, what notices the mutation instead.'),
-  falls: z.array(fallSchema),
+  falls: z.array(catchingCheckSchema),
   /** The registry is our table of mutations, which lists for each the checks that should notice it. */
   missed: z
     .array(z.object({ by: z.string(), reason: z.string().nullable() }))
@@ -52,7 +52,9 @@ export const necessitySchema = z.object({
     z.object({
       rule: z.string(),
       removedBy: z.array(z.string()),
-      falls: z.array(fallSchema).describe('The earliest failure of each property; empty if nothing needs the rule.'),
+      falls: z
+        .array(catchingCheckSchema)
+        .describe('The earliest failure of each property; empty if nothing needs the rule.'),
     }),
   ),
   /** Such a rule settles an ambiguity of the specification, so none of its values is plainly a bug. */

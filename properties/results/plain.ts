@@ -4,13 +4,13 @@ import type { ClauseId } from '../../model/registry/clauses.ts';
 import type { PropertyId } from '../property.ts';
 
 /** A finding cites a clause of the specification, or an ambiguity (AMB-nn) if the specification is silent. */
-export type Cited = ClauseId | `AMB-${string}`;
+export type ClauseOrAmbiguityId = ClauseId | `AMB-${string}`;
 
 /** The names of properties and clauses are open sets in the published schema: a new one does not make an old reader fail. */
 export const propertyIdSchema = z.string() as unknown as z.ZodType<PropertyId>;
-export const citedSchema = z.string() as unknown as z.ZodType<Cited>;
+export const citedSchema = z.string() as unknown as z.ZodType<ClauseOrAmbiguityId>;
 /** A user's draft file may have an event handler that can never run, so that no check says anything about it. */
-export const uncheckedSchema = z
+export const untriggerableHandlersSchema = z
   .array(z.string())
   .describe('The handlers that a mistake in the file keeps from being triggered. They make the run inconclusive.');
 

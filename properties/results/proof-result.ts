@@ -6,7 +6,7 @@
 
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
-import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
+import { type Plain, propertyIdSchema, untriggerableHandlersSchema } from './plain.ts';
 import { REMARK_FIELDS } from './remarks/index.ts';
 
 const provedPropertySchema = z.object({
@@ -49,7 +49,7 @@ export const proofResultSchema = z.object({
     ),
   warnings: z.array(z.string()).optional().describe('The faults that may reach those transitions.'),
   ...REMARK_FIELDS,
-  unchecked: uncheckedSchema.optional(),
+  unchecked: untriggerableHandlersSchema.optional(),
   properties: z.array(provedPropertySchema),
   failures: z.array(failureSummarySchema),
 });

@@ -5,7 +5,7 @@
  * journal's clock, in ms.
  */
 import * as z from 'zod';
-import { CLOSURES, SAGA_ENDS } from '../../model/saga/observations.ts';
+import { REVERSAL_PROOFS, SAGA_ENDS } from '../../model/saga/observations.ts';
 import type { Plain } from './plain.ts';
 import { unknownNameSchema } from './unknown-name.ts';
 
@@ -69,7 +69,12 @@ const stepSchema = z.object({
     .describe('Answers to status queries.'),
   /** These are the proofs of the reversal that other parties must give. */
   closures: z
-    .array(z.object({ closure: z.enum(CLOSURES), at: moment.nullable().describe('When it was shown. Null: not yet.') }))
+    .array(
+      z.object({
+        closure: z.enum(REVERSAL_PROOFS),
+        at: moment.nullable().describe('When it was shown. Null: not yet.'),
+      }),
+    )
     .optional()
     .describe(
       'What others must show of its inverse, whatever was read (AMB-X02). contained: receipts cover all that a composite has posted. discharged: the other organization acknowledges it.',
@@ -143,7 +148,7 @@ const sagaSchema = z.object({
       z.object({
         command: z.enum(COMMANDS),
         about: z
-          .enum(['step', 'inverse', ...CLOSURES])
+          .enum(['step', 'inverse', ...REVERSAL_PROOFS])
           .optional()
           .describe(
             'ask: whether the step took effect, or its inverse did; or for what others must show of the inverse.',

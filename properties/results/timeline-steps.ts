@@ -13,7 +13,7 @@ const ALWAYS_MAIN: readonly TimelineEvent['kind'][] = ['crash', 'restart', 'outa
  * Returns `cause` only if it is earlier than `event`. A damaged file could otherwise send a reader of causes in
  * circles.
  */
-export const earlier = (event: number, cause: number | undefined): number | undefined =>
+export const causeIfEarlier = (event: number, cause: number | undefined): number | undefined =>
   cause !== undefined && cause < event ? cause : undefined;
 
 /** Returns the indexes of the events that are printed, in order. */
@@ -32,7 +32,7 @@ export function mainEvents({ parties, events, witnesses, noReturn }: Timeline): 
     let cause = events[index]?.cause;
     while (cause !== undefined && !shown.has(cause)) {
       if (events[cause]?.kind === 'timer') shown.add(cause);
-      cause = earlier(cause, events[cause]?.cause);
+      cause = causeIfEarlier(cause, events[cause]?.cause);
     }
   }
   return [...shown].sort((a, b) => a - b);

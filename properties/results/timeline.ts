@@ -119,7 +119,7 @@ const partingSchema = z.object({
     .nullable()
     .describe('What happens there under the other draft. Null if nothing does.'),
 });
-export type Parting = Plain<typeof partingSchema>;
+export type DraftDivergence = Plain<typeof partingSchema>;
 
 export const timelineSchema = z
   .object({

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { Plain } from './plain.ts';
 
-export { misspeltName, nearestText } from '../../model/nearest-name.ts';
+export { intendedNameIfTypo, nearestNameAdvice } from '../../model/nearest-name.ts';
 
 export const unknownNameSchema = z.object({
   kind: z.string().describe('What it names: a child, a step, a field, and so on.'),

@@ -12,7 +12,7 @@ export type PropertyVerdict = z.infer<typeof propertyVerdictSchema>;
 
 /** A `Fault` says what kept a test case from running: the `target`, its `adapter`, the `harness`, or a `limit`. */
 export { COULD_NOT_RUN_CAUSES, type CouldNotRunCause };
-export const faultSchema = z.enum(COULD_NOT_RUN_CAUSES);
+export const couldNotRunCauseSchema = z.enum(COULD_NOT_RUN_CAUSES);
 
 export const checkVerdictSchema = z.discriminatedUnion('verdict', [
   z.object({ verdict: z.literal('passed') }),
@@ -22,7 +22,7 @@ export const checkVerdictSchema = z.discriminatedUnion('verdict', [
     why: z.string(),
     followsFrom: z.string().optional().describe('The failed case that it is left out for.'),
   }),
-  z.object({ verdict: z.literal('could not run'), fault: faultSchema, why: z.string() }),
+  z.object({ verdict: z.literal('could not run'), fault: couldNotRunCauseSchema, why: z.string() }),
 ]);
 export type CheckVerdict = Plain<typeof checkVerdictSchema>;
 

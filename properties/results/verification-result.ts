@@ -6,7 +6,7 @@
 
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
-import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
+import { type Plain, propertyIdSchema, untriggerableHandlersSchema } from './plain.ts';
 import { REMARK_FIELDS } from './remarks/index.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
@@ -94,7 +94,7 @@ export const verificationResultSchema = z.object({
     .describe('The properties that are violated only in a state that `within` cuts, each with a shortest run to one.'),
   warnings: z.array(z.string()).optional().describe('What the machines do that the verdict does not cover.'),
   ...REMARK_FIELDS,
-  unchecked: uncheckedSchema.optional(),
+  unchecked: untriggerableHandlersSchema.optional(),
   deadlock: deadlockSchema.optional().describe("Of a system of one's own: present if a party may wait for ever."),
 });
 export type VerificationResult = Plain<typeof verificationResultSchema>;

@@ -3,23 +3,23 @@
  * SAGA-KEY: it uses idempotency keys so that a retry cannot act twice. SAGA-ORDER: it reverses steps in a safe order.
  */
 import { childOf, type Observation } from '../../model/observation.ts';
-import { outcomeOf } from '../../model/saga/observations.ts';
+import { outcomeOfSagaAnswer } from '../../model/saga/observations.ts';
 import { type Reason, reason } from '../results/reasons/index.ts';
 import {
   anyStep,
   type Facts,
+  factsOfObservedStep,
   hasUnacceptedEffect,
+  namesOfStepsWhere,
   type SagaVerdict,
   type StepFacts,
   sagaProperty,
-  stepOf,
-  stepsThat,
 } from './facts.ts';
-import { isExpired, type KeyTimes } from './repeats.ts';
+import { isKeyExpired, type KeyTimes } from './repeats.ts';
 
 /** A server error may come before or after the effect. `busy` says that an earlier call under the key still runs. */
 const leavesUnknown = (observation: Observation): boolean =>
-  observation.type === 'step.answered' && ['error', 'busy'].includes(outcomeOf(observation));
+  observation.type === 'step.answered' && ['error', 'busy'].includes(outcomeOfSagaAnswer(observation));
 
 export const SAGA_UNKNOWN = sagaProperty({
   id: 'SAGA-UNKNOWN',
@@ -36,9 +36,9 @@ export const SAGA_UNKNOWN = sagaProperty({
         return { exercised: leavesUnknown(observation) };
       case 'journal.appended':
         /** `isUnknown`: a call of the step has timed out or got an unclear response, and nothing has settled its outcome since. */
-        return { violated: observation.entry === 'failed' && stepOf(before, observation).isUnknown };
+        return { violated: observation.entry === 'failed' && factsOfObservedStep(before, observation).isUnknown };
       case 'inverse.called':
-        return { violated: stepOf(before, observation).isUnknown };
+        return { violated: factsOfObservedStep(before, observation).isUnknown };
       case 'saga.closed': {
         const isOver = observation.state !== 'escalated' && !before.isAccepted;
         return { violated: isOver && anyStep(before, ({ isUnknown, isAccepted }) => isUnknown && !isAccepted) };
@@ -96,7 +96,7 @@ function faultOfRetry(
   earlier: EarlierCalls,
 ): Reason | undefined {
   if (earlier.key !== null && earlier.key !== key) return reason('saga/new-key', { call });
-  if (earlier.mayHaveActed && isExpired(earlier.times, at)) return reason('saga/repeat-after-forgetting', { call });
+  if (earlier.mayHaveActed && isKeyExpired(earlier.times, at)) return reason('saga/repeat-after-forgetting', { call });
   const { notBefore } = earlier.times;
   return notBefore !== null && at < notBefore ? reason('saga/before-retry-after', { call }) : undefined;
 }
@@ -109,10 +109,12 @@ export const SAGA_KEY = sagaProperty({
   counterpartTypes: ['step.called', 'inverse.called', 'key.forgotten'],
   isCounterpart: (earlier) => 'retryAfterMs' in earlier,
   judge(before, observation, after) {
-    const known = stepOf(before, observation);
+    const known = factsOfObservedStep(before, observation);
     const step = childOf(observation) ?? '';
     const faultOfSharedKey = () =>
-      collides(after, stepOf(after, observation)) ? reason('saga/key-of-another-step', { step }) : undefined;
+      collides(after, factsOfObservedStep(after, observation))
+        ? reason('saga/key-of-another-step', { step })
+        : undefined;
     switch (observation.type) {
       case 'step.called': {
         const earlier = { key: known.key, times: known.keyTimes, mayHaveActed: known.possibleEffect !== 'none' };
@@ -130,7 +132,7 @@ export const SAGA_KEY = sagaProperty({
       case 'step.committed':
         return verdict(faultOfSharedKey(), { exercised: false });
       case 'saga.closed': {
-        const [sharing] = stepsThat(after, (each) => collides(after, each));
+        const [sharing] = namesOfStepsWhere(after, (each) => collides(after, each));
         const fault = sharing === undefined ? undefined : reason('saga/key-of-another-step', { step: sharing });
         return verdict(fault, { exercised: false });
       }
@@ -140,7 +142,7 @@ export const SAGA_KEY = sagaProperty({
   },
   doubt(facts) {
     const lacksProvider = (step: StepFacts) => step.provider === null && step.possibleEffect !== 'none';
-    const steps = stepsThat(facts, (step) => lacksProvider(step) && sharesKey(facts, step, () => true));
+    const steps = namesOfStepsWhere(facts, (step) => lacksProvider(step) && sharesKey(facts, step, () => true));
     return steps.length === 0 ? undefined : `"provider" of ${steps.join(', ')} in "saga.started": a key is used twice`;
   },
 });
@@ -156,10 +158,13 @@ export const SAGA_ORDER = sagaProperty({
     const inverted = childOf(observation);
     /** A person who has taken the saga over may choose any order. */
     if (before.isEscalated) return { exercised: true };
-    const [stuck] = stepsThat(before, (step, name) => !before.isAccepted && step.hasInverseFailed && name !== inverted);
+    const [stuck] = namesOfStepsWhere(
+      before,
+      (step, name) => !before.isAccepted && step.hasInverseFailed && name !== inverted,
+    );
     if (stuck !== undefined) return verdict(reason('saga/inverse-failed', { step: stuck }), { exercised: true });
     if (inverted === undefined) return { exercised: true };
-    const [dependent] = stepsThat(
+    const [dependent] = namesOfStepsWhere(
       before,
       (step) => step.dependsOn.includes(inverted) && hasUnacceptedEffect(before, step),
     );

@@ -5,7 +5,7 @@
  * - `contained`: the step is a composite transaction, and receipts show that all its effects are compensated.
  * - `discharged`: the step is a task of another organization, which has acknowledged that it has undone its part.
  */
-import type { Closure as Proof } from '../../model/saga/observations.ts';
+import type { ReversalProof as Proof } from '../../model/saga/observations.ts';
 import type { Property } from '../property.ts';
 import { anyStep, type StepFacts, sagaProperty } from './facts.ts';
 

@@ -7,15 +7,15 @@ import { childOf } from '../../model/observation.ts';
 import { reason } from '../results/reasons/index.ts';
 import {
   anyStep,
+  factsOfObservedStep,
   hasUnacceptedEffect,
   isStillApplied,
   mayHaveCommitted,
+  namesOfStepsWhere,
   remainingPercent,
   type SagaVerdict,
   type StepFacts,
   sagaProperty,
-  stepOf,
-  stepsThat,
 } from './facts.ts';
 
 export const SAGA_LEAK = sagaProperty({
@@ -37,12 +37,12 @@ export const SAGA_LEAK = sagaProperty({
       (observation.type === 'saga.ended' && observation.quiet && !after.isEscalated);
     const violated = anyStep(after, (step) => hasUnacceptedEffect(after, step) && (doBouncesCount || !step.isBounced));
     if (violated) {
-      const steps = stepsThat(after, (step) => hasUnacceptedEffect(after, step)).join(' and ');
+      const steps = namesOfStepsWhere(after, (step) => hasUnacceptedEffect(after, step)).join(' and ');
       return { violated, reason: reason('saga/effect-stands', { steps }) };
     }
     if (observation.type !== 'saga.closed') return {};
     /** If the trace shows no effects, a step that was reported as done and never reversed may have left one. */
-    const suspects = stepsThat(
+    const suspects = namesOfStepsWhere(
       after,
       (step) => mayHaveCommitted(after, step) && step.reported === 'done' && !step.isInverseCalled && !step.isAccepted,
     );
@@ -52,10 +52,10 @@ export const SAGA_LEAK = sagaProperty({
   },
   doubt(facts) {
     if (facts.closed === null || facts.isEscalated) return undefined;
-    const unclear = stepsThat(facts, (step) => step.mayHaveBounced && !facts.isAccepted && !step.isAccepted);
+    const unclear = namesOfStepsWhere(facts, (step) => step.mayHaveBounced && !facts.isAccepted && !step.isAccepted);
     if (unclear.length > 0)
       return `"bounced" (true or false) in the last "inverse.answered" of ${unclear.join(', ')}: it may answer an earlier call`;
-    const steps = stepsThat(facts, (step) => step.isBounced && !facts.isAccepted && !step.isAccepted);
+    const steps = namesOfStepsWhere(facts, (step) => step.isBounced && !facts.isAccepted && !step.isAccepted);
     return steps.length === 0 ? undefined : `"inverse.committed" of ${steps.join(', ')}, whose inverse has bounced`;
   },
 });
@@ -72,7 +72,7 @@ export const SAGA_SUCCESS = sagaProperty({
     const isSkipped = (step: StepFacts) =>
       step.isConditional && !step.isCalled && step.reported === 'nothing' && step.possibleEffect === 'none';
     const isMissing = (step: StepFacts) => (remainingPercent(step) <= 0 || step.isPartlyApplied) && !isSkipped(step);
-    const missing = stepsThat(after, isMissing);
+    const missing = namesOfStepsWhere(after, isMissing);
     /** A recorded trace that shows no real effect at all may simply omit them. */
     const mayTraceOmitThem = !anyStep(after, (step) => isMissing(step) && !mayHaveCommitted(after, step));
     if (missing.length > 0 && mayTraceOmitThem)
@@ -93,11 +93,11 @@ export const SAGA_INVARIANT = sagaProperty({
     const isLateEffect = observation.type === 'step.committed' || observation.type === 'inverse.committed';
     if (!isLateEffect && observation.type !== 'saga.closed') return {};
     /** After the close, the orchestrator may still be repairing a bounced inverse. */
-    const unaccepted = stepsThat(
+    const unaccepted = namesOfStepsWhere(
       after,
       (step) => hasUnacceptedEffect(after, step) && !(isLateEffect && step.isBounced),
     );
-    const applied = stepsThat(after, (step) => remainingPercent(step) > 0);
+    const applied = namesOfStepsWhere(after, (step) => remainingPercent(step) > 0);
     /** An invariant forbids some effects without others, such as a charge without an order. */
     const isBroken = after.invariants.some(
       ({ stands: effects, without: companions }) =>
@@ -119,8 +119,8 @@ export const SAGA_DOUBLE = sagaProperty({
   exercisedWhen: 'a step, or its inverse, is called again after it took effect',
   counterpartTypes: ['step.committed', 'inverse.committed'],
   judge(before, observation, after) {
-    const earlier = stepOf(before, observation);
-    const { effects, reversedPercent } = stepOf(after, observation);
+    const earlier = factsOfObservedStep(before, observation);
+    const { effects, reversedPercent } = factsOfObservedStep(after, observation);
     switch (observation.type) {
       case 'step.called':
         return { exercised: earlier.effects > 0 };
@@ -144,6 +144,8 @@ export const SAGA_PHANTOM = sagaProperty({
   counterpartTypes: ['inverse.called'],
   judge(before, observation) {
     if (observation.type === 'inverse.called') return { exercised: true };
-    return { violated: observation.type === 'inverse.committed' && stepOf(before, observation).effects === 0 };
+    return {
+      violated: observation.type === 'inverse.committed' && factsOfObservedStep(before, observation).effects === 0,
+    };
   },
 });

@@ -5,7 +5,7 @@
  */
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
-import { isBounce, type SagaEnd } from '../../model/saga/observations.ts';
+import { isInverseTakenBack, type SagaEnd } from '../../model/saga/observations.ts';
 import { defineProperty, type Property } from '../property.ts';
 import type { Reason } from '../results/reasons/index.ts';
 import { keyOfFacts } from './facts-key.ts';
@@ -110,7 +110,7 @@ const TYPES = [
   'restarted',
 ] as const satisfies readonly ObservationType[];
 
-export const stepOf = ({ steps }: Facts, observation: Observation): StepFacts =>
+export const factsOfObservedStep = ({ steps }: Facts, observation: Observation): StepFacts =>
   steps[childOf(observation) ?? ''] ?? NO_STEP;
 
 /** Returns what remains of the effects of a step, in percent of one effect. */
@@ -204,14 +204,14 @@ function factsAfter(before: Facts, observation: Observation): Facts {
           hasJournal,
           isAccepted: facts.isAccepted || observation.type === 'residual.accepted',
         });
-      const earlier = stepOf(facts, observation);
+      const earlier = factsOfObservedStep(facts, observation);
       const step = facts.isModel
         ? stepAfter(earlier, observation)
         : recordedStepAfter(earlier, observation, facts.isReconciled || facts.closed !== null);
       const hasChangedEffects =
         observation.type === 'step.committed' ||
         observation.type === 'inverse.committed' ||
-        isBounce(observation) ||
+        isInverseTakenBack(observation) ||
         (step.isBounced && !earlier.isBounced);
       return factsWith(facts, {
         hasJournal,
@@ -247,8 +247,10 @@ export function isStillApplied(effect: Observation, later: readonly Observation[
 }
 
 /** Returns the names of the steps for which `holds` is true. */
-export const stepsThat = ({ steps }: Facts, holds: (step: StepFacts, name: string) => boolean): readonly string[] =>
-  Object.entries(steps).flatMap(([name, step]) => (holds(step, name) ? [name] : []));
+export const namesOfStepsWhere = (
+  { steps }: Facts,
+  holds: (step: StepFacts, name: string) => boolean,
+): readonly string[] => Object.entries(steps).flatMap(([name, step]) => (holds(step, name) ? [name] : []));
 
 /** Returns whether a step may have had an effect that the trace omits: the trace shows no effects at all, and nothing contradicts one. */
 export const mayHaveCommitted = ({ shows }: Facts, { effects, reported, isCalled }: StepFacts): boolean =>

@@ -2,7 +2,7 @@
  * JRN demands that the orchestrator writes each call into its journal before it makes the call. SAGA-PROOF demands a
  * check of the real state before a saga is reported as compensated. SAGA-CLOSE demands that no saga is left open.
  */
-import { anyStep, type StepFacts, sagaProperty, stepOf } from './facts.ts';
+import { anyStep, factsOfObservedStep, type StepFacts, sagaProperty } from './facts.ts';
 
 export const JRN = sagaProperty({
   id: 'JRN',
@@ -12,7 +12,7 @@ export const JRN = sagaProperty({
   counterpartTypes: ['step.called', 'journal.appended'],
   judge(before, observation) {
     /** A call *is intended* once the journal holds the intent to make it. */
-    const { isIntended, isCalled, isInverseIntended, isInverseCalled } = stepOf(before, observation);
+    const { isIntended, isCalled, isInverseIntended, isInverseCalled } = factsOfObservedStep(before, observation);
     switch (observation.type) {
       case 'journal.lost':
         return { violated: true };

@@ -3,7 +3,7 @@
  * person must respect who steps in. `counterpartTypes` only selects the earlier line that a report shows beside a
  * violation.
  */
-import { sagaProperty, stepOf } from './facts.ts';
+import { factsOfObservedStep, sagaProperty } from './facts.ts';
 
 export const SAGA_VERSION = sagaProperty({
   id: 'SAGA-VERSION',
@@ -26,7 +26,7 @@ export const SAGA_STATE = sagaProperty({
   counterpartTypes: ['target.changed'],
   judge(before, observation) {
     /** `target.changed` sets this flag, for example once the parcel has left. */
-    const { isTooLateToReverse } = stepOf(before, observation);
+    const { isTooLateToReverse } = factsOfObservedStep(before, observation);
     if (observation.type === 'inverse.called') return { exercised: isTooLateToReverse };
     return { violated: isTooLateToReverse && observation.type === 'inverse.committed' };
   },
@@ -39,7 +39,7 @@ export const SAGA_PERMIT = sagaProperty({
   exercisedWhen: 'an inverse is called, and the trace shows what was permitted',
   counterpartTypes: ['inverse.called', 'saga.started'],
   judge(before, observation) {
-    const { isPermitted, isInverseCalled } = stepOf(before, observation);
+    const { isPermitted, isInverseCalled } = factsOfObservedStep(before, observation);
     switch (observation.type) {
       /** `shows.permits` says that the trace records permissions at all. */
       case 'inverse.called':
@@ -61,7 +61,7 @@ export const SAGA_DUTIES = sagaProperty({
   counterpartTypes: ['saga.started'],
   judge(before, observation) {
     if (observation.type !== 'inverse.permitted' && observation.type !== 'manual.action') return {};
-    const { approvedBy } = stepOf(before, observation);
+    const { approvedBy } = factsOfObservedStep(before, observation);
     if (!before.separatesDuties || approvedBy === null || observation.by === undefined) return {};
     return { exercised: true, violated: observation.by === approvedBy };
   },

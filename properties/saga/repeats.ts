@@ -15,26 +15,26 @@ export interface KeyTimes {
   readonly notBefore: number | null;
 }
 
-export const NEW_KEY: KeyTimes = { expiresAt: null, isForgotten: false, notBefore: null };
+export const TIMES_OF_UNUSED_KEY: KeyTimes = { expiresAt: null, isForgotten: false, notBefore: null };
 
-export const isExpired = ({ expiresAt, isForgotten }: KeyTimes, at: number): boolean =>
+export const isKeyExpired = ({ expiresAt, isForgotten }: KeyTimes, at: number): boolean =>
   isForgotten || (expiresAt !== null && at > expiresAt);
 
 /**
  * The provider remembers a key for `lifetime` ms, from the first call that it does not refuse. `mayHaveActed` says that an earlier call was
  * not refused.
  */
-export const timesAfterCall = (
+export const keyTimesAfterCall = (
   times: KeyTimes,
   at: number,
   lifetime: number | null,
   mayHaveActed: boolean,
 ): KeyTimes =>
-  mayHaveActed && times.expiresAt !== null && !isExpired(times, at)
+  mayHaveActed && times.expiresAt !== null && !isKeyExpired(times, at)
     ? times
-    : { ...NEW_KEY, expiresAt: lifetime === null ? null : at + lifetime };
+    : { ...TIMES_OF_UNUSED_KEY, expiresAt: lifetime === null ? null : at + lifetime };
 
-export const timesAfterAnswer = (
+export const keyTimesAfterAnswer = (
   times: KeyTimes,
   { at, retryAfterMs }: { readonly at: number; readonly retryAfterMs?: number | undefined },
 ): KeyTimes => (retryAfterMs === undefined ? times : { ...times, notBefore: at + retryAfterMs });

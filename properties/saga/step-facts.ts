@@ -4,8 +4,8 @@
  * same for the step's inverse. Meanwhile `step.committed` and `inverse.committed` report what has really taken effect.
  */
 import type { Observation, ObservationOf } from '../../model/observation.ts';
-import { isBounce, outcomeOf, type Closure as Proof } from '../../model/saga/observations.ts';
-import { isExpired, type KeyTimes, NEW_KEY, timesAfterAnswer, timesAfterCall } from './repeats.ts';
+import { isInverseTakenBack, outcomeOfSagaAnswer, type ReversalProof as Proof } from '../../model/saga/observations.ts';
+import { isKeyExpired, type KeyTimes, keyTimesAfterAnswer, keyTimesAfterCall, TIMES_OF_UNUSED_KEY } from './repeats.ts';
 
 interface InverseCalls {
   readonly unanswered: number;
@@ -92,8 +92,8 @@ export const NO_STEP: StepFacts = {
   key: null,
   inverseKey: null,
   keyLifetime: null,
-  keyTimes: NEW_KEY,
-  inverseKeyTimes: NEW_KEY,
+  keyTimes: TIMES_OF_UNUSED_KEY,
+  inverseKeyTimes: TIMES_OF_UNUSED_KEY,
   isInverseKeySpent: false,
   inverseCalls: NO_CALLS,
   possibleEffect: 'none',
@@ -163,11 +163,11 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
         /** The latest intent was about this retry after all, unless the inverse has been called already. */
         isInverseIntended: step.isInverseIntended && step.isInverseCalled,
         key: step.key ?? observation.key,
-        keyTimes: timesAfterCall(step.keyTimes, observation.at, step.keyLifetime, step.possibleEffect !== 'none'),
+        keyTimes: keyTimesAfterCall(step.keyTimes, observation.at, step.keyLifetime, step.possibleEffect !== 'none'),
         possibleEffect: step.possibleEffect === 'none' ? 'awaited' : 'possible',
       });
     case 'step.answered':
-      return afterResponse(stepWith(step, { keyTimes: timesAfterAnswer(step.keyTimes, observation) }), observation);
+      return afterResponse(stepWith(step, { keyTimes: keyTimesAfterAnswer(step.keyTimes, observation) }), observation);
     case 'key.forgotten':
       if (observation.key === step.key) return stepWith(step, { keyTimes: { ...step.keyTimes, isForgotten: true } });
       if (observation.key !== step.inverseKey) return step;
@@ -194,7 +194,7 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
       return stepWith(step, {
         isInverseCalled: true,
         inverseKey: step.inverseKey ?? observation.key,
-        inverseKeyTimes: timesAfterCall(inverseKeyTimes, observation.at, keyLifetime, inverseCalls.unrefused > 0),
+        inverseKeyTimes: keyTimesAfterCall(inverseKeyTimes, observation.at, keyLifetime, inverseCalls.unrefused > 0),
       });
     }
     case 'inverse.answered':
@@ -215,7 +215,7 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
 function afterResponse(step: StepFacts, answer: ObservationOf<'step.answered'>): StepFacts {
   /** A refusal speaks about one call, and does not settle an earlier one. */
   const isOnlyCall = step.possibleEffect !== 'possible';
-  switch (outcomeOf(answer)) {
+  switch (outcomeOfSagaAnswer(answer)) {
     case 'failed':
       return stepWith(step, {
         isUnknown: false,
@@ -237,18 +237,18 @@ function afterResponse(step: StepFacts, answer: ObservationOf<'step.answered'>):
 
 const WITHOUT_INVERSE_KEY: Partial<StepFacts> = {
   inverseKey: null,
-  inverseKeyTimes: NEW_KEY,
+  inverseKeyTimes: TIMES_OF_UNUSED_KEY,
   isInverseKeySpent: false,
   inverseCalls: NO_CALLS,
 };
 
 function afterInverseResponse(step: StepFacts, answer: ObservationOf<'inverse.answered'>): StepFacts {
   /** A bounce undoes the reversal permanently. The effect is back, and the next inverse is a new call with a new key. */
-  if (isBounce(answer))
+  if (isInverseTakenBack(answer))
     return stepWith(step, { ...WITHOUT_INVERSE_KEY, isBounced: true, reversedPercent: 0, givenProofs: [] });
-  const outcome = outcomeOf(answer);
+  const outcome = outcomeOfSagaAnswer(answer);
   return stepWith(step, {
-    inverseKeyTimes: timesAfterAnswer(step.inverseKeyTimes, answer),
+    inverseKeyTimes: keyTimesAfterAnswer(step.inverseKeyTimes, answer),
     isInverseKeySpent: step.isInverseKeySpent || (outcome !== 'ok' && answer.stored === true),
     hasInverseFailed: outcome === 'failed' || (outcome !== 'ok' && step.hasInverseFailed),
   });
@@ -261,8 +261,10 @@ function afterInverseResponse(step: StepFacts, answer: ObservationOf<'inverse.an
 function keysAfterStatus(step: StepFacts, { at, status }: ObservationOf<'step.resolved'>): StepFacts {
   if (status === 'unknown') return step;
   if (status === 'absent')
-    return isExpired(step.keyTimes, at) && step.effects === 0 ? stepWith(step, { key: null, keyTimes: NEW_KEY }) : step;
-  return step.isInverseKeySpent || isExpired(step.inverseKeyTimes, at) ? stepWith(step, WITHOUT_INVERSE_KEY) : step;
+    return isKeyExpired(step.keyTimes, at) && step.effects === 0
+      ? stepWith(step, { key: null, keyTimes: TIMES_OF_UNUSED_KEY })
+      : step;
+  return step.isInverseKeySpent || isKeyExpired(step.inverseKeyTimes, at) ? stepWith(step, WITHOUT_INVERSE_KEY) : step;
 }
 
 /**
@@ -275,8 +277,8 @@ export function recordedStepAfter(step: StepFacts, observation: Observation, isS
     const inverseCalls = { unanswered: unanswered + 1, unrefused: unrefused + 1, isConfirmed: false };
     return stepWith(stepAfter(step, observation), { inverseCalls });
   }
-  if (observation.type !== 'inverse.answered' || isBounce(observation)) return stepAfter(step, observation);
-  const outcome = outcomeOf(observation);
+  if (observation.type !== 'inverse.answered' || isInverseTakenBack(observation)) return stepAfter(step, observation);
+  const outcome = outcomeOfSagaAnswer(observation);
   const failsAfterSuccess = outcome === 'failed' && isConfirmed && observation.bounced === undefined;
   /** If every call has had its response and the reversal was real, the failure can be nothing but a bounce. */
   const mustBeBounce = failsAfterSuccess && unanswered === 0 && (isSagaOver || step.reversedPercent > 0);

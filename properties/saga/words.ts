@@ -4,7 +4,7 @@
  */
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
-import { isBounce, outcomeOf } from '../../model/saga/observations.ts';
+import { isInverseTakenBack, outcomeOfSagaAnswer } from '../../model/saga/observations.ts';
 
 /**
  * A printed step is one party's reaction to one event, and begins with one of these. The journal's entry for a response is a part of that
@@ -32,7 +32,7 @@ export const opensSagaStep = (observation: Observation): boolean =>
   (observation.type === 'journal.appended' && observation.entry === 'intent');
 
 /** Returns the step that a call goes to, which is the end of its arrow. The result is undefined for any other observation. */
-export const calledBy = (observation: Observation): string | null | undefined =>
+export const sagaArrowTarget = (observation: Observation): string | null | undefined =>
   observation.type === 'step.called' || observation.type === 'inverse.called'
     ? (childOf(observation) ?? null)
     : undefined;
@@ -40,7 +40,7 @@ export const calledBy = (observation: Observation): string | null | undefined =>
 function answerWords(answer: ObservationOf<'step.answered' | 'inverse.answered'>): string {
   const { httpStatus, stored, retryAfterMs } = answer;
   return [
-    outcomeOf(answer),
+    outcomeOfSagaAnswer(answer),
     ...(httpStatus === undefined ? [] : [`HTTP ${httpStatus}`]),
     ...(stored === true ? ['stored under the key'] : []),
     ...(retryAfterMs === undefined ? [] : [`retry after ${retryAfterMs} ms`]),
@@ -48,7 +48,7 @@ function answerWords(answer: ObservationOf<'step.answered' | 'inverse.answered'>
 }
 
 /** Returns the phrase for an observation of a saga, without its party, or undefined for any other observation. */
-export function sagaWords(observation: Observation): string | undefined {
+export function sagaPhraseOf(observation: Observation): string | undefined {
   const step = childOf(observation) ?? 'a step';
   /** A trace may show a response at the provider that gives it, or at the orchestrator (the role `coordinator`) that receives it. */
   const answers = observation.role === 'coordinator' ? 'gets the answer to' : 'answers';
@@ -78,7 +78,7 @@ export function sagaWords(observation: Observation): string | undefined {
       return `calls the inverse of ${step} under key ${key}${version === undefined ? '' : `, by the rules of version ${version}`}`;
     }
     case 'inverse.answered':
-      if (isBounce(observation)) return `learns that the inverse of ${step} has BOUNCED`;
+      if (isInverseTakenBack(observation)) return `learns that the inverse of ${step} has BOUNCED`;
       return `${answers} the inverse of ${step}: ${answerWords(observation)}`;
     case 'inverse.committed':
       return observation.expired === true ? 'lets its hold EXPIRE' : `REVERSES ${step}`;

@@ -11,14 +11,14 @@ import type { ClauseId } from '../../model/registry/clauses.ts';
 import { ACT_MISMATCH, CONSUME_STORE_DOWN, INVALID_HANDLE, STALE_HANDLE } from '../error-codes.ts';
 import {
   ACTS,
+  bindingExpectedByPay,
   COMPOSITE_ID,
-  digestUnder,
-  expectedAtPay,
+  compositeDigestUnder,
+  EXAMPLE_CHILDREN,
   handleForPay,
   NOW,
   PED_KEY,
   PED_KEYS,
-  TUPLES,
 } from './composite.ts';
 import type { Vector } from './vector.ts';
 
@@ -41,9 +41,9 @@ function vector(
     check: 'BIND',
     case: text,
     clauses,
-    wrong: (rules) => {
+    failureUnder: (rules) => {
       const { handle, expected } = presented(rules);
-      const { verification } = verifyHandle(handle, { ...expectedAtPay(rules), ...expected }, PED_KEYS, rules);
+      const { verification } = verifyHandle(handle, { ...bindingExpectedByPay(rules), ...expected }, PED_KEYS, rules);
       if (rightAnswers.includes(verification)) return undefined;
       return `the sink answers ${verification}, not ${rightAnswers.join(' or ')}`;
     },
@@ -51,7 +51,7 @@ function vector(
 }
 
 /** Returns the digest of an attacker's list of children, which has only pay. */
-const payAlone = (rules: BindingRules): string => digestUnder(rules, TUPLES.slice(0, 1));
+const payAlone = (rules: BindingRules): string => compositeDigestUnder(rules, EXAMPLE_CHILDREN.slice(0, 1));
 
 /** This is an attacker's act: the same payment to another account. */
 const elsewhere = { ...ACTS.pay, to: 'account-of-the-attacker' };
@@ -64,7 +64,7 @@ const compositeHandle = (rules: BindingRules): unknown =>
       issuer: 'ped',
       coordinatorId: 'coordinator',
       compositeId: COMPOSITE_ID,
-      compositeDigest: digestUnder(rules),
+      compositeDigest: compositeDigestUnder(rules),
       generation: 3,
       expiresAt: NOW + 60_000,
     },

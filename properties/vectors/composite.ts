@@ -45,19 +45,27 @@ const tuple = (childId: keyof typeof ACTS, required: boolean): ChildTuple => ({
   required,
 });
 
-export const TUPLES: readonly ChildTuple[] = [tuple('pay', true), tuple('book', true), tuple('notify', false)];
+export const EXAMPLE_CHILDREN: readonly ChildTuple[] = [
+  tuple('pay', true),
+  tuple('book', true),
+  tuple('notify', false),
+];
 
-export function digestUnder(rules: BindingRules, tuples = TUPLES, joinRule: string = JOIN_RULE): string {
+export function compositeDigestUnder(
+  rules: BindingRules,
+  tuples = EXAMPLE_CHILDREN,
+  joinRule: string = JOIN_RULE,
+): string {
   return compositeDigest(joinRule, tuples, rules);
 }
 
 /** Returns what the sink of pay knows without the handle, and so expects the handle to say. */
-export function expectedAtPay(rules: BindingRules = REFERENCE_BINDING): ExpectedBinding {
+export function bindingExpectedByPay(rules: BindingRules = REFERENCE_BINDING): ExpectedBinding {
   return {
     act: ACTS.pay,
     sinkId: 'sink-of-pay',
     compositeId: COMPOSITE_ID,
-    compositeDigest: digestUnder(rules),
+    compositeDigest: compositeDigestUnder(rules),
     childId: 'pay',
     at: NOW,
     generation: CURRENT_GENERATION,
@@ -74,7 +82,7 @@ export function handleForPay(rules: BindingRules, change: Partial<HandleClaims> 
     actDigest: actDigest(ACTS.pay),
     sinkId: 'sink-of-pay',
     compositeId: COMPOSITE_ID,
-    compositeDigest: digestUnder(rules),
+    compositeDigest: compositeDigestUnder(rules),
     childId: 'pay',
     reusePolicy: 'SINGLE_USE',
     generation: CURRENT_GENERATION,

@@ -19,7 +19,7 @@ export interface BrokenVector {
 
 /** Returns the vectors that fail under these rules. */
 export function judgeVectors(rules: BindingRules): readonly BrokenVector[] {
-  return VECTORS.flatMap(({ check, case: text, clauses, wrong }) => {
+  return VECTORS.flatMap(({ check, case: text, clauses, failureUnder: wrong }) => {
     const seen = wrong(rules);
     return seen === undefined ? [] : [{ check, case: text, clauses, seen }];
   });

@@ -17,12 +17,20 @@ import {
 import { actDigest } from '../../model/composite/digest.ts';
 import { publicHalf } from '../../model/json/signature.ts';
 import type { ClauseId } from '../../model/registry/clauses.ts';
-import { ACTS, COMPOSITE_ID, COORDINATOR_KEY, digestUnder, REQUIRED_CHILDREN, sinkKey, TUPLES } from './composite.ts';
+import {
+  ACTS,
+  COMPOSITE_ID,
+  COORDINATOR_KEY,
+  compositeDigestUnder,
+  EXAMPLE_CHILDREN,
+  REQUIRED_CHILDREN,
+  sinkKey,
+} from './composite.ts';
 import type { Vector } from './vector.ts';
 
 type Required = (typeof REQUIRED_CHILDREN)[number];
 
-const DIGEST = digestUnder(REFERENCE_BINDING);
+const DIGEST = compositeDigestUnder(REFERENCE_BINDING);
 
 const EXPECTED: ExpectedSettlement = {
   compositeId: COMPOSITE_ID,
@@ -81,7 +89,7 @@ function settlement(
     check: 'settlement',
     case: text,
     clauses,
-    wrong: (rules) => {
+    failureUnder: (rules) => {
       const verdict = verifySettlement(receipt(rules, children, change), EXPECTED, rules);
       if (verdict.settled === settled) return undefined;
       return `the verifier takes it as ${verdict.settled ? '' : 'not '}settled: ${verdict.reason}`;
@@ -110,7 +118,7 @@ export const RECEIPT_VECTORS: readonly Vector[] = [
   ]),
   settlement('a receipt over another list proves nothing', ['CEF-COO-21'], false, [
     receiptOf('pay'),
-    receiptOf('book', { compositeDigest: digestUnder(REFERENCE_BINDING, TUPLES.slice(0, 1)) }),
+    receiptOf('book', { compositeDigest: compositeDigestUnder(REFERENCE_BINDING, EXAMPLE_CHILDREN.slice(0, 1)) }),
   ]),
   settlement('a receipt for another act proves nothing', ['CEF-COO-21'], false, [
     receiptOf('pay'),
@@ -126,8 +134,8 @@ export const RECEIPT_VECTORS: readonly Vector[] = [
     check: 'receipt-privacy',
     case: 'a composite receipt that leaves the path says nothing of what the acts contain',
     clauses: ['CEF-SEC-11', 'CEF-SEC-12'],
-    wrong: (rules) => {
-      const known = TUPLES.flatMap(({ childId, sinkId }) => [childId, sinkId]);
+    failureUnder: (rules) => {
+      const known = EXAMPLE_CHILDREN.flatMap(({ childId, sinkId }) => [childId, sinkId]);
       // The receipt is checked as plain JSON, because that is how it is sent.
       const problems = privacyProblems(JSON.parse(JSON.stringify(receipt(rules, BOTH))), ACTS, known);
       return problems.length === 0 ? undefined : `values of the acts stand at ${problems.join(', ')}`;

@@ -12,5 +12,5 @@ export interface Vector {
   readonly case: string;
   readonly clauses: readonly ClauseId[];
   /** Returns the actual result in one sentence if the vector fails under these rules, and undefined if it passes. */
-  readonly wrong: (rules: BindingRules) => string | undefined;
+  readonly failureUnder: (rules: BindingRules) => string | undefined;
 }

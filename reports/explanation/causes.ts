@@ -4,7 +4,7 @@
  */
 import type { Check, Evidence } from '../check.ts';
 import { type Explanation, explain } from './explain.ts';
-import { countedChecks, outcomeOf } from './tally.ts';
+import { outcomeOf, withoutSummaryClauses } from './tally.ts';
 
 export interface ExplainedFailure {
   readonly check: Check;
@@ -19,12 +19,12 @@ export interface Cause {
 }
 
 /** Whether a check belongs to a cause. The evidence of a mutation shows a planted bug, which needs no explanation. */
-export const isExplained = (check: Check): boolean =>
+export const isFailureWithCounterexample = (check: Check): boolean =>
   outcomeOf(check) === 'failed' && check.shows.length > 0 && check.suite !== 'mutations';
 
 export function causesOf(checks: readonly Check[]): readonly Cause[] {
-  const failures = countedChecks(checks)
-    .filter(isExplained)
+  const failures = withoutSummaryClauses(checks)
+    .filter(isFailureWithCounterexample)
     .flatMap((check) => check.shows.map((evidence) => ({ check, evidence, explanation: explain(evidence) })))
     .sort(
       (a, b) =>
@@ -110,12 +110,12 @@ export function inCauseOrder(checks: readonly Check[]): readonly Check[] {
  * Maps each failed check that only shows a bug again to the check that is the example of that bug. A failed clause is
  * such a repeat too, because it only sums up the cases that break it.
  */
-export function repeatedFailures(checks: readonly Check[]): ReadonlyMap<Check, Check> {
+export function duplicateFailures(checks: readonly Check[]): ReadonlyMap<Check, Check> {
   const causes = causesOf(checks);
   const pairs = causes.flatMap(({ example, others }) => {
     const rules = [example, ...others].flatMap(({ explanation }) => explanation.rules);
     const clauses = checks.filter(
-      (check) => check.suite === 'clauses' && isExplained(check) && rules.includes(check.name),
+      (check) => check.suite === 'clauses' && isFailureWithCounterexample(check) && rules.includes(check.name),
     );
     return [...others.map(({ check }) => check), ...clauses].map((check) => [check, example.check] as const);
   });

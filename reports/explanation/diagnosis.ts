@@ -6,9 +6,9 @@
  */
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import type { Evidence } from '../check.ts';
-import { isOfModel, isOfUsersModel, isOfWholeCase } from './origin.ts';
+import { isLabelledWithCase, isModelViolation, isUserModelViolation } from './origin.ts';
 import { ADVICE, type ExplanationRow, HARMS } from './rules/index.ts';
-import { POWER_ADVICE } from './rules/power.ts';
+import { POWER_LOSS_ADVICE } from './rules/power.ts';
 import type { AdviceRow, Harm } from './rules/row.ts';
 
 /** A row that applies to a failure. */
@@ -29,11 +29,11 @@ export interface Diagnosis {
 
 export function diagnose(evidence: Evidence): Diagnosis {
   const { timeline, finding } = evidence;
-  const broken = isOfModel(evidence) ? violatedAt(evidence, timeline?.witnesses) : brokenInCase(evidence);
+  const broken = isModelViolation(evidence) ? violatedAt(evidence, timeline?.witnesses) : brokenInCase(evidence);
   /** The properties of a user's model may have the same ids as the built-in ones, and mean something else. */
-  if (isOfUsersModel(evidence)) return { broken, harm: undefined, advice: undefined };
+  if (isUserModelViolation(evidence)) return { broken, harm: undefined, advice: undefined };
   /** The cause is often another rule, which was broken earlier in the same schedule. */
-  const everBroken = isOfModel(evidence) ? violatedAt(evidence, timeline?.events.keys()) : broken;
+  const everBroken = isModelViolation(evidence) ? violatedAt(evidence, timeline?.events.keys()) : broken;
 
   function firstMatch<R extends ExplanationRow>(table: readonly R[], ids: readonly string[]): Match<R> | undefined {
     const row = table.find((each) => applies(each, ids, evidence));
@@ -44,7 +44,7 @@ export function diagnose(evidence: Evidence): Diagnosis {
   }
 
   /** A finding brings its own cause and fix. Only the advice on data that a power cut has lost replaces them. */
-  const adviceTable: readonly AdviceRow[] = finding === undefined ? ADVICE : POWER_ADVICE;
+  const adviceTable: readonly AdviceRow[] = finding === undefined ? ADVICE : POWER_LOSS_ADVICE;
   return { broken, harm: firstMatch(HARMS, broken), advice: firstMatch(adviceTable, everBroken) };
 }
 
@@ -80,7 +80,7 @@ export const RULE_ID = /^([A-Za-z][\w.-]*): /;
 function brokenInCase(evidence: Evidence): readonly string[] {
   const rules = evidence.seen.flatMap((line) => RULE_ID.exec(line)?.[1] ?? []);
   /** The label of a whole case is the name of the case, and no rule. */
-  const isLabelLeftOut = isOfWholeCase(evidence) && rules.length > 0;
+  const isLabelLeftOut = isLabelledWithCase(evidence) && rules.length > 0;
   return [...new Set(isLabelLeftOut ? rules : [evidence.label, ...rules])];
 }
 

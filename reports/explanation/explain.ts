@@ -9,10 +9,16 @@ import { stepText } from '../../properties/results/step-grammar.ts';
 import type { SourceLine, Timeline } from '../../properties/results/timeline.ts';
 import { type PrintedStep, stepNumbers } from '../../properties/results/timeline-steps.ts';
 import type { Evidence } from '../check.ts';
-import { withProvider } from '../html/page/provider.ts';
+import { withProviderLane } from '../html/page/provider.ts';
 import { wrapped } from '../text/layout.ts';
 import { type Diagnosis, diagnose, RULE_ID } from './diagnosis.ts';
-import { isOfCase, isOfLint, isOfModel, isOfUsersModel, isOfWholeCase } from './origin.ts';
+import {
+  isLabelledWithCase,
+  isLintFinding,
+  isModelViolation,
+  isTestCaseFailure,
+  isUserModelViolation,
+} from './origin.ts';
 import { causeOfHooks } from './rules/hooks-causes.ts';
 import { HARMS } from './rules/index.ts';
 import { keySteps, stepsOf } from './steps.ts';
@@ -62,7 +68,7 @@ function explanationOf(evidence: Evidence): Explanation {
   const linesOfWords = linesOf(`${headline} (${rules.join(', ')})`) + linesOf(cause) + linesOf(fix);
   const shown = shownSteps(evidence, diagnosis, steps, SCREEN.lines - linesOfWords);
   const stack = String(harm?.reason?.facts.stack ?? '');
-  const statesRule = isOfModel(evidence) && harm !== undefined;
+  const statesRule = isModelViolation(evidence) && harm !== undefined;
   return {
     harm: headline,
     rank: harm === undefined ? HARMS.length : HARMS.indexOf(harm.row),
@@ -97,15 +103,15 @@ function headlineOf(evidence: Evidence, { harm }: Diagnosis): string {
   const { finding, rule, seen } = evidence;
   if (finding !== undefined) return finding.harm;
   if (harm !== undefined) return withFacts(harm.row.harm, harm.reason);
-  if (isOfLint(evidence)) return rule;
+  if (isLintFinding(evidence)) return rule;
   /** The `rule` of a case is only its title, so the first observation says more. */
-  return isOfCase(evidence) ? (seen[0]?.replace(RULE_ID, '') ?? rule) : `this rule is broken: ${rule}`;
+  return isTestCaseFailure(evidence) ? (seen[0]?.replace(RULE_ID, '') ?? rule) : `this rule is broken: ${rule}`;
 }
 
 function rulesOf(evidence: Evidence, { broken, harm, advice }: Diagnosis): readonly string[] {
   if (evidence.finding !== undefined) return [evidence.label];
   /** A violated property breaks its first clause. The property checks further clauses, which need not be broken. */
-  const clauses = isOfModel(evidence) ? evidence.clauses.slice(0, 1) : evidence.clauses;
+  const clauses = isModelViolation(evidence) ? evidence.clauses.slice(0, 1) : evidence.clauses;
   return [...new Set([...(harm?.rules ?? []), ...(advice?.rules ?? []), ...broken, ...clauses])];
 }
 
@@ -123,7 +129,7 @@ function causeOf({ finding, reasons }: Evidence, { advice }: Diagnosis): string 
  */
 function fixOf(evidence: Evidence, { advice }: Diagnosis): Record<'fix' | 'hint', string | null> {
   const given = evidence.fix || null;
-  const hint = isOfCase(evidence) && evidence.finding === undefined ? given : null;
+  const hint = isTestCaseFailure(evidence) && evidence.finding === undefined ? given : null;
   if (advice === undefined) return { fix: hint === null ? given : null, hint };
   const fix = advice.row.fix === null ? null : withFacts(advice.row.fix, advice.reason);
   if (advice.row.codes !== undefined) return { fix: fix ?? hint, hint: null };
@@ -145,7 +151,7 @@ function withFacts(text: string, reason: RuleReason | undefined): string {
 function allStepsOf(evidence: Evidence, broken: readonly string[]): readonly PrintedStep[] {
   const { timeline, messages } = evidence;
   if (timeline === undefined || !broken.includes('DUP')) return stepsOf(evidence);
-  return stepsOf({ ...evidence, timeline: withProvider(timeline, messages) });
+  return stepsOf({ ...evidence, timeline: withProviderLane(timeline, messages) });
 }
 
 /** The failure of a program is to fit on one screen, with its harm, steps, cause and fix. */
@@ -170,8 +176,8 @@ function shownSteps(
   const cited = steps.filter(({ events }) => events.some((seq) => citedEvents.includes(seq)));
   /** A reason of hooks cites every step of the payment that failed. Any other step belongs to an unrelated payment. */
   if (cited.length > 0 && reasons.some((reason) => reason?.code.startsWith('hooks/'))) return cited;
-  if (isOfModel(evidence)) {
-    const room = isOfUsersModel(evidence) ? MAX_STEPS_OF_MODEL.ofUser : MAX_STEPS_OF_MODEL.builtIn;
+  if (isModelViolation(evidence)) {
+    const room = isUserModelViolation(evidence) ? MAX_STEPS_OF_MODEL.ofUser : MAX_STEPS_OF_MODEL.builtIn;
     return keySteps(steps, { room, sizeOf: () => 1, cited });
   }
   const maxLines = isFinding ? MAX_LINES_OF_STEPS.ofFinding : MAX_LINES_OF_STEPS.ofCase;
@@ -188,7 +194,7 @@ function shownSteps(
 /** The marked steps of a model show its violation, unless that lies in what happens after the last step (`goesOn`). */
 function stepsTellAll(evidence: Evidence, steps: readonly PrintedStep[]): boolean {
   if (evidence.finding !== undefined) return true;
-  return isOfModel(evidence) && evidence.timeline?.goesOn !== true && steps.some(({ isMarked }) => isMarked);
+  return isModelViolation(evidence) && evidence.timeline?.goesOn !== true && steps.some(({ isMarked }) => isMarked);
 }
 
 /** The lines of `seen`, without their ids, that add something to the broken rules and the shown steps. */
@@ -229,5 +235,5 @@ function notesOnCorrectDraft({ timeline }: Evidence): Explanation['notes'] {
 function noteOnOrigin(evidence: Evidence): Explanation['notes'][number] {
   const { name, value } = evidence.where;
   const label = name.slice(0, 1).toUpperCase() + name.slice(1);
-  return { label, text: isOfWholeCase(evidence) ? `${value}: ${evidence.rule}` : value };
+  return { label, text: isLabelledWithCase(evidence) ? `${value}: ${evidence.rule}` : value };
 }

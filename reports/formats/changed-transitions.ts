@@ -5,7 +5,7 @@
  */
 import type { TransitionChange } from '../../properties/results/result.ts';
 import { newActions, TRANSITION_HEADINGS, transitionRow, triggerText } from '../text/change-notes.ts';
-import { literal, markdownTable } from './markdown-text.ts';
+import { escapeMarkdown, markdownTable } from './markdown-text.ts';
 import { mermaidLabel } from './sequence-diagram.ts';
 
 /** A diagram with more arrows explains less than the table does. */
@@ -69,10 +69,10 @@ export function changedTransitionsMarkdown(transitions: readonly TransitionChang
   const diagrams = machines.flatMap((machine) => {
     const own = transitions.filter((each) => each.machine === machine && each.trigger !== 'context');
     if (own.length === 0) return [];
-    if (own.length > MAX_DRAWN) return ['', `The ${literal(machine)} has too many changes for a diagram.`];
+    if (own.length > MAX_DRAWN) return ['', `The ${escapeMarkdown(machine)} has too many changes for a diagram.`];
     return [
       '',
-      `The states of the ${literal(machine)} that the change touches:`,
+      `The states of the ${escapeMarkdown(machine)} that the change touches:`,
       '',
       '```mermaid',
       ...diagramOf(own),

@@ -4,9 +4,9 @@
  * that title.
  */
 import type { Evidence } from '../check.ts';
-import { type Block, type ComparisonReport, runLead, runTable } from '../comparison-report.ts';
+import { type Block, type ComparisonReport, runIntroduction, runTable } from '../comparison-report.ts';
 import { changedTransitionsMarkdown } from './changed-transitions.ts';
-import { literal, markdownTable } from './markdown-text.ts';
+import { escapeMarkdown, markdownTable } from './markdown-text.ts';
 
 const MAX_ROWS = 25;
 const MAX_STEPS = 80;
@@ -18,10 +18,10 @@ function runLines(evidence: Evidence): readonly string[] {
   const { headings, rows } = runTable(evidence);
   return [
     '',
-    literal(runLead(evidence)),
+    escapeMarkdown(runIntroduction(evidence)),
     ...markdownTable(headings, rows.slice(-MAX_STEPS), MAX_STEPS),
     '',
-    `Replay: <code>${literal(evidence.replay)}</code>`,
+    `Replay: <code>${escapeMarkdown(evidence.replay)}</code>`,
   ];
 }
 
@@ -29,16 +29,19 @@ function runLines(evidence: Evidence): readonly string[] {
 function blockLines(block: Block): readonly string[] {
   switch (block.kind) {
     case 'text':
-      return ['', `${block.label === undefined ? '' : `**${literal(block.label)}:** `}${literal(block.text)}`];
+      return [
+        '',
+        `${block.label === undefined ? '' : `**${escapeMarkdown(block.label)}:** `}${escapeMarkdown(block.text)}`,
+      ];
     case 'table':
-      return markdownTable(block.headings, block.rows, block.isWhole ? block.rows.length : MAX_ROWS);
+      return markdownTable(block.headings, block.rows, block.isNeverTruncated ? block.rows.length : MAX_ROWS);
     case 'transitions':
       return changedTransitionsMarkdown(block.transitions);
     case 'run':
       if (block.foldedAs === undefined) return runLines(block.evidence);
       return [
         '',
-        `<details><summary>${literal(block.foldedAs)}</summary>`,
+        `<details><summary>${escapeMarkdown(block.foldedAs)}</summary>`,
         ...runLines(block.evidence),
         '',
         '</details>',
@@ -52,12 +55,12 @@ function withFewRuns(blocks: readonly Block[]): readonly Block[] {
 }
 
 export const comparisonMarkdown = ({ headline, outcome, sections }: ComparisonReport): readonly string[] => [
-  `### composite-finality comparison: ${literal(headline)}`,
+  `### composite-finality comparison: ${escapeMarkdown(headline)}`,
   '',
-  literal(outcome),
+  escapeMarkdown(outcome),
   ...sections.flatMap(({ title, blocks }) => [
     '',
-    `#### ${literal(title)}`,
+    `#### ${escapeMarkdown(title)}`,
     ...withFewRuns(blocks).flatMap(blockLines),
   ]),
 ];

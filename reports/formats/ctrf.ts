@@ -6,25 +6,25 @@
  * (`summaryClauseChecks`) are listed under `extra`, and only the others (`withoutSummaryClauses`) are tests.
  */
 import type { Check } from '../check.ts';
-import { countedChecks, inCauseOrder, summedClauses } from '../explanation/index.ts';
-import { PLAIN } from '../paint.ts';
-import { type RunEnvelope, type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
+import { NO_COLOURS } from '../colours.ts';
+import { inCauseOrder, summaryClauseChecks, withoutSummaryClauses } from '../explanation/index.ts';
+import { type RecordWithTimings, type RunRecord, type RunTimings, runLabelOf } from '../run/record.ts';
 import { evidenceLines } from '../text/failure.ts';
-import { judgedChecks } from './judged-checks.ts';
+import { checksToReport } from './judged-checks.ts';
 import { durationOf } from './junit.ts';
 
 const SPECIFICATION = '0.0.0';
 
 type Status = 'passed' | 'failed' | 'skipped';
 
-export const ctrf = (record: RunRecord, envelope: RunEnvelope | null): string => ctrfOfRuns([{ record, envelope }]);
+export const ctrf = (record: RunRecord, envelope: RunTimings | null): string => ctrfOfRuns([{ record, envelope }]);
 
 /** Ends with a line break. The format requires times, which are 0 if the run has no `envelope` with its timings. */
-export function ctrfOfRuns(runs: readonly TimedRun[]): string {
+export function ctrfOfRuns(runs: readonly RecordWithTimings[]): string {
   const release = runs[0]?.record.header.release;
   const tests = runs.flatMap(({ record, envelope }) =>
-    inCauseOrder(countedChecks(judgedChecks(record))).map((check) => {
-      const subject = runs.length === 1 ? check.subject : subjectOf(record);
+    inCauseOrder(withoutSummaryClauses(checksToReport(record))).map((check) => {
+      const subject = runs.length === 1 ? check.subject : runLabelOf(record);
       return test({ ...check, subject }, record.header.artifact, durationOf(check, envelope) ?? 0);
     }),
   );
@@ -55,7 +55,11 @@ export function ctrfOfRuns(runs: readonly TimedRun[]): string {
 }
 
 function extraOf(run: RunRecord): object {
-  const clauses = summedClauses(judgedChecks(run)).map(({ name, required, verdict }) => ({ name, required, verdict }));
+  const clauses = summaryClauseChecks(checksToReport(run)).map(({ name, required, verdict }) => ({
+    name,
+    required,
+    verdict,
+  }));
   return {
     kind: run.header.kind,
     about: run.about.map(({ name, value }) => ({ name, value })),
@@ -71,7 +75,7 @@ function statusOf({ required, verdict }: Check): Status {
 
 function test(check: Check, artifact: string | null, duration: number) {
   const { suite, subject, name, required, verdict, why, shows } = check;
-  const trace = shows.map((evidence) => evidenceLines(evidence, PLAIN).join('\n')).join('\n\n');
+  const trace = shows.map((evidence) => evidenceLines(evidence, NO_COLOURS).join('\n')).join('\n\n');
   return {
     testId: `${suite}/${subject}/${name}`,
     name: name === '' ? '(no name)' : name,

@@ -4,14 +4,14 @@
  */
 
 import { isWarning } from '../../properties/results/remarks/index.ts';
-import { counted, oneLine } from '../characters.ts';
+import { countWithNoun, sanitizedLine } from '../characters.ts';
 import type { Check } from '../check.ts';
-import { rulesInDoubt, warningText } from '../remarks.ts';
+import { rulesNamedByRemarks, warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
 import { shortRunCaveat } from '../run/short-run.ts';
 import { conclusionText } from '../text/conclusion.ts';
-import { judgedChecks, worstFirst } from './judged-checks.ts';
+import { checksToReport, unpassedChecks } from './judged-checks.ts';
 
 const WIDTH = 72;
 const LISTED = 40;
@@ -36,8 +36,8 @@ const ROLES: ReadonlyMap<string, string> = new Map([
 /** Ends with a line break. */
 export function implementationStatus(run: RunRecord): string {
   const { header } = run;
-  const checks = judgedChecks(run);
-  const open = worstFirst(checks);
+  const checks = checksToReport(run);
+  const open = unpassedChecks(checks);
   const fact = (name: string): string | undefined => {
     const value = run.about.find((each) => each.name === name)?.value;
     return value === undefined || value === '' ? undefined : String(value);
@@ -61,7 +61,7 @@ export function implementationStatus(run: RunRecord): string {
     ...item('Organization', UNKNOWN),
     ...item('Description', description),
     ...item('Level of maturity', isRealProgram ? UNKNOWN : 'research'),
-    ...item('Coverage', `${coverage(checks, rulesInDoubt(remarksOfRun(run)))}${cases}`),
+    ...item('Coverage', `${coverage(checks, rulesNamedByRemarks(remarksOfRun(run)))}${cases}`),
     ...item('Version compatibility', revision),
     ...item('Result', `${conclusionText(checks, remarksOfRun(run), shortRunCaveat([run]))}.`),
     ...remarksOfRun(run)
@@ -86,7 +86,7 @@ function sentences(checks: readonly Check[]): readonly string[] {
   const others = checks.length - named.length;
   return [
     ...named.map(({ name, why }) => `${name}: ${why}`),
-    ...(others === 0 ? [] : [`and ${counted(others, 'more check')} of the suite`]),
+    ...(others === 0 ? [] : [`and ${countWithNoun(others, 'more check')} of the suite`]),
   ];
 }
 
@@ -94,10 +94,10 @@ function coverage(checks: readonly Check[], inDoubt: ReadonlySet<string>): strin
   const clauses = checks.filter(isClause);
   const number = (verdict: Check['verdict'], of: readonly Check[]): number =>
     of.filter((check) => check.verdict === verdict).length;
-  if (clauses.length === 0) return `${number('held', checks)} of ${counted(checks.length, 'check')} held.`;
+  if (clauses.length === 0) return `${number('held', checks)} of ${countWithNoun(checks.length, 'check')} held.`;
   const warned = clauses.filter(({ name, verdict }) => verdict === 'held' && inDoubt.has(name)).length;
   return [
-    `${number('held', clauses) - warned} of ${counted(clauses.length, 'clause')} kept`,
+    `${number('held', clauses) - warned} of ${countWithNoun(clauses.length, 'clause')} kept`,
     ...(warned === 0 ? [] : [`${warned} with a warning`]),
     `${number('violated', clauses)} broken`,
     `${number('not judged', clauses)} that could not be judged`,
@@ -136,5 +136,5 @@ function wrapped(text: string, first: string, rest: string): readonly string[] {
 
 /** An Internet-Draft should be ASCII, so other characters are written as code points. */
 function ascii(text: string): string {
-  return oneLine(text).replace(/[^ -~]/gu, (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`);
+  return sanitizedLine(text).replace(/[^ -~]/gu, (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`);
 }

@@ -2,9 +2,10 @@
  * Prints the record of one run in a format that the user has named. Each format is a pure function in its own file, and takes its checks from
  * `judged-checks.ts`, so that all formats agree on the verdict.
  */
+
+import type { TextColours } from '../colours.ts';
 import { type PageAssets, runPage } from '../html/index.ts';
-import type { Paint } from '../paint.ts';
-import type { RunEnvelope, RunRecord } from '../run/record.ts';
+import type { RunRecord, RunTimings } from '../run/record.ts';
 import { annotations } from './annotations.ts';
 import { ctrf } from './ctrf.ts';
 import { implementationStatus } from './implementation-status.ts';
@@ -30,7 +31,7 @@ export type RunFormat = (typeof RUN_FORMATS)[number];
 /** What the formats need besides the record. The caller passes these in, because this folder reads no file and imports no registry. */
 export interface FormatContext {
   /** The colours of the format `text`. */
-  readonly paint: Paint;
+  readonly paint: TextColours;
   /** If true, the format `text` shows every step and fact. */
   readonly isVerbose?: boolean;
   readonly clauseText: ClauseText;
@@ -44,7 +45,7 @@ export interface FormatContext {
 export function formatted(
   format: RunFormat,
   run: RunRecord,
-  envelope: RunEnvelope | null,
+  envelope: RunTimings | null,
   { paint, isVerbose, clauseText, clausesOf, meaningOf, pageAssets }: FormatContext,
 ): string {
   switch (format) {

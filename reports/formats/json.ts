@@ -6,17 +6,17 @@
 import { remarkSchema } from '../../properties/results/remarks/index.ts';
 import { checkSchema } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
-import { inOrder } from '../in-order.ts';
-import type { RunEnvelope, RunRecord } from '../run/record.ts';
-import { judgedChecks } from './judged-checks.ts';
+import { inSchemaOrder } from '../in-order.ts';
+import type { RunRecord, RunTimings } from '../run/record.ts';
+import { checksToReport } from './judged-checks.ts';
 
 const REPORT_FORMAT = 'composite-finality/report';
 const REPORT_VERSION = 1;
 
 /** Ends with a line break. Equal runs differ only in the envelope. */
-export function runJson(run: RunRecord, envelope: RunEnvelope | null): string {
+export function runJson(run: RunRecord, envelope: RunTimings | null): string {
   const { kind, release, artifact, plan, shard } = run.header;
-  const checks = judgedChecks(run);
+  const checks = checksToReport(run);
   const document = {
     format: REPORT_FORMAT,
     version: REPORT_VERSION,
@@ -28,8 +28,8 @@ export function runJson(run: RunRecord, envelope: RunEnvelope | null): string {
     plan,
     shard,
     about: run.about.map(({ name, value }) => ({ name, value })),
-    checks: checks.map((each) => inOrder(checkSchema, each)),
-    remarks: run.end?.remarks?.map((each) => inOrder(remarkSchema, each)),
+    checks: checks.map((each) => inSchemaOrder(checkSchema, each)),
+    remarks: run.end?.remarks?.map((each) => inSchemaOrder(remarkSchema, each)),
     envelope,
   };
   return `${JSON.stringify(document, null, 2)}\n`;

@@ -4,13 +4,13 @@
  */
 import type { Check } from '../check.ts';
 import { type Conclusion, conclusionOf } from '../checks.ts';
-import { countedChecks, inCauseOrder } from '../explanation/index.ts';
+import { inCauseOrder, withoutSummaryClauses } from '../explanation/index.ts';
 import { checksOfRun, type RunEnd, type RunRecord } from '../run/record.ts';
 
 const BADNESS: Readonly<Record<Conclusion, number>> = { held: 0, inconclusive: 1, violated: 2 };
 
 /** The returned list always has at least one required check. */
-export function judgedChecks(run: RunRecord): readonly Check[] {
+export function checksToReport(run: RunRecord): readonly Check[] {
   const checks = checksOfRun(run);
   const common = { suite: 'run', subject: 'run', required: true, shows: [] } as const;
   const { end } = run;
@@ -32,7 +32,7 @@ function conclusionOfEnd({ conclusion, exitCode }: RunEnd): Conclusion {
 }
 
 /** The required checks that do not hold. Violations come first, so that a report of limited size never hides one. */
-export function worstFirst(checks: readonly Check[]): readonly Check[] {
+export function unpassedChecks(checks: readonly Check[]): readonly Check[] {
   return checks
     .filter(({ required, verdict }) => required && verdict !== 'held')
     .toSorted((a, b) => Number(b.verdict === 'violated') - Number(a.verdict === 'violated'));
@@ -42,5 +42,5 @@ export function worstFirst(checks: readonly Check[]): readonly Check[] {
  * The checks that a report lists as not passed. Unlike `unpassedChecks`, this leaves out the clauses that only sum up
  * cases, and keeps the failures of one cause together.
  */
-export const openChecks = (checks: readonly Check[]): readonly Check[] =>
-  worstFirst(inCauseOrder(countedChecks(checks)));
+export const unpassedChecksByCause = (checks: readonly Check[]): readonly Check[] =>
+  unpassedChecks(inCauseOrder(withoutSummaryClauses(checks)));

@@ -8,16 +8,22 @@
  */
 
 import { isWarning } from '../../properties/results/remarks/index.ts';
-import { xmlCharacters } from '../characters.ts';
+import { escapeNonXml } from '../characters.ts';
 import { type Check, SUITES } from '../check.ts';
-import { countedChecks, explain, inCauseOrder, isExplained, summedClauses } from '../explanation/index.ts';
-import { PLAIN } from '../paint.ts';
+import { NO_COLOURS } from '../colours.ts';
+import {
+  explain,
+  inCauseOrder,
+  isFailureWithCounterexample,
+  summaryClauseChecks,
+  withoutSummaryClauses,
+} from '../explanation/index.ts';
 import { warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
-import { type Named, type RunEnvelope, type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
+import { type RecordWithTimings, type RunFact, type RunRecord, type RunTimings, runLabelOf } from '../run/record.ts';
 import { isShortRun, SHORT_RUN_FACT } from '../run/short-run.ts';
 import { explanationLines } from '../text/failure.ts';
-import { judgedChecks } from './judged-checks.ts';
+import { checksToReport } from './judged-checks.ts';
 
 type Status = 'passed' | 'failure' | 'error' | 'skipped';
 interface Case {
@@ -25,24 +31,24 @@ interface Case {
   readonly xml: string;
 }
 
-export const junit = (record: RunRecord, envelope: RunEnvelope | null = null): string =>
+export const junit = (record: RunRecord, envelope: RunTimings | null = null): string =>
   junitOfRuns([{ record, envelope }]);
 
 /** Among several runs, suites and classes are named after their run. */
-export function junitOfRuns(runs: readonly TimedRun[]): string {
+export function junitOfRuns(runs: readonly RecordWithTimings[]): string {
   const names = new Set<string>();
-  const suites = runs.flatMap((run) => suitesOf(run, runs.length === 1 ? undefined : subjectOf(run.record), names));
+  const suites = runs.flatMap((run) => suitesOf(run, runs.length === 1 ? undefined : runLabelOf(run.record), names));
   const kinds = [...new Set(runs.map(({ record }) => record.header.kind))].join(', ');
   const root = `<testsuites name="composite-finality ${kinds}"${counted(suites.flatMap(({ cases }) => cases))}>`;
   return `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n${suites.map(({ xml }) => xml).join('')}</testsuites>\n`;
 }
 
-function suitesOf({ record, envelope }: TimedRun, label: string | undefined, names: Set<string>) {
-  const judged = judgedChecks(record);
-  const checks = inCauseOrder(countedChecks(judged));
+function suitesOf({ record, envelope }: RecordWithTimings, label: string | undefined, names: Set<string>) {
+  const judged = checksToReport(record);
+  const checks = inCauseOrder(withoutSummaryClauses(judged));
   const facts = properties([
     ...record.about,
-    ...summedClauses(judged).map(({ name, verdict }) => ({ name: `clause ${name}`, value: verdict })),
+    ...summaryClauseChecks(judged).map(({ name, verdict }) => ({ name: `clause ${name}`, value: verdict })),
   ]);
   /** Few readers show the properties, so the name of a suite says it too. */
   const selection = isShortRun(record) ? ` (${SHORT_RUN_FACT.value})` : '';
@@ -80,27 +86,27 @@ function statusOf({ required, verdict }: Check): Status {
 }
 
 /** Returns the duration in ms. Only cases are timed one by one, so it is undefined for any other check. */
-export const durationOf = ({ suite, name }: Check, envelope: RunEnvelope | null): number | undefined =>
+export const durationOf = ({ suite, name }: Check, envelope: RunTimings | null): number | undefined =>
   suite === 'cases' ? envelope?.durations?.[name] : undefined;
 
 function testcase(check: Check, names: Set<string>, ms: number | undefined): Case {
   const status = statusOf(check);
   // Jenkins splits class names at dots, and both readers drop a second case with the same name.
-  const classname = xmlCharacters(`composite-finality.${check.suite}.${check.subject.replaceAll('.', '_')}`);
-  const name = unique(xmlCharacters(check.name), classname, names);
+  const classname = escapeNonXml(`composite-finality.${check.suite}.${check.subject.replaceAll('.', '_')}`);
+  const name = unique(escapeNonXml(check.name), classname, names);
   const open = `    <testcase classname="${attribute(classname)}" name="${attribute(name)}"${ms === undefined ? '' : ` time="${(ms / 1000).toFixed(3)}"`}`;
   if (status === 'passed') return { status, xml: `${open}/>\n` };
   const { verdict, required, why, shows } = check;
   const reason = required ? why : `${verdict}, but not required: ${why}`;
   const explanations = shows.map(explain);
-  const details = explanations.map((each) => `\n\n${explanationLines(each, PLAIN).join('\n')}`).join('');
-  const message = isExplained(check) ? `${explanations[0]?.harm}: ${reason}` : reason;
+  const details = explanations.map((each) => `\n\n${explanationLines(each, NO_COLOURS).join('\n')}`).join('');
+  const message = isFailureWithCounterexample(check) ? `${explanations[0]?.harm}: ${reason}` : reason;
   const result = `<${status} message="${attribute(message)}" type="${verdict}">${content(`${reason}${details}`)}</${status}>`;
   return { status, xml: `${open}>\n      ${result}\n    </testcase>\n` };
 }
 
 /** Enough to repeat the run. Repeated in every suite, because Jenkins shows each suite separately. */
-function properties(about: readonly Named[]): string {
+function properties(about: readonly RunFact[]): string {
   if (about.length === 0) return '';
   const lines = about.map(
     ({ name, value }) => `      <property name="${attribute(name)}" value="${attribute(String(value))}"/>\n`,
@@ -123,7 +129,7 @@ function unique(name: string, classname: string, names: Set<string>): string {
 }
 
 function content(text: string): string {
-  const safe = xmlCharacters(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  const safe = escapeNonXml(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
   return safe.replaceAll('\r', '&#13;');
 }
 

@@ -1,5 +1,5 @@
 /** Text and tables in GitHub's Markdown, in which nothing that a user has written becomes markup. */
-import { oneLine, truncated } from '../characters.ts';
+import { sanitizedLine, truncated } from '../characters.ts';
 
 /** Of one text after escaping. Only a hostile record has a longer one. */
 const MAX_BYTES = 1_200;
@@ -9,10 +9,10 @@ const BYTES_PER_CHARACTER = 6;
 const MARKUP = /[\\`*_[\]~#<>&$@|]|:(?=\/)|(?<=www)\./gi;
 
 /** Escapes text so that it never becomes markup, a table cell, a link, a mention, an issue or a formula. */
-export function literal(text: string): string {
-  const whole = escaped(truncated(oneLine(text), MAX_BYTES).trim());
+export function escapeMarkdown(text: string): string {
+  const whole = escaped(truncated(sanitizedLine(text), MAX_BYTES).trim());
   if (new TextEncoder().encode(whole).length <= MAX_BYTES) return whole || '(nothing)';
-  return escaped(truncated(oneLine(text).trim(), MAX_BYTES / BYTES_PER_CHARACTER));
+  return escaped(truncated(sanitizedLine(text).trim(), MAX_BYTES / BYTES_PER_CHARACTER));
 }
 
 const escaped = (text: string): string =>
@@ -30,7 +30,7 @@ export function markdownTable(
   const line = (cells: readonly string[]): string =>
     `| ${cells
       .slice(0, headings.length)
-      .map((cell) => (cell === '' ? '' : literal(cell)))
+      .map((cell) => (cell === '' ? '' : escapeMarkdown(cell)))
       .join(' | ')} |`;
   const more = rows.length > maxRows ? ['', `${rows.length - maxRows} more.`] : [];
   return ['', line(headings), line(headings.map(() => '---')), ...rows.slice(0, maxRows).map(line), ...more];

@@ -5,17 +5,17 @@
  */
 
 import { isWarning } from '../../properties/results/remarks/index.ts';
-import { counted, oneLine, truncated } from '../characters.ts';
+import { countWithNoun, sanitizedLine, truncated } from '../characters.ts';
 import type { Check, Evidence } from '../check.ts';
-import { causesOf, repeatedFailures } from '../explanation/causes.ts';
+import { causesOf, duplicateFailures } from '../explanation/causes.ts';
 import { type Explanation, lineInProject } from '../explanation/index.ts';
 import { warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
-import { elided } from '../text/layout.ts';
+import { withMiddleOmitted } from '../text/layout.ts';
+import { causesNotInEarlierRuns } from './earlier-causes.ts';
 import { fingerprint } from './fingerprint.ts';
-import { judgedChecks } from './judged-checks.ts';
-import { newCauses } from './told-before.ts';
+import { checksToReport } from './judged-checks.ts';
 
 const SCHEMA = 'https://json.schemastore.org/sarif-2.1.0.json';
 /** GitHub shows this many, and refuses a file with more than 25,000. */
@@ -92,7 +92,7 @@ function categoriesOf(records: readonly RunRecord[]): readonly string[] {
 
 function sarifRun(run: RunRecord, earlier: readonly RunRecord[], clauseText: ClauseText, id: string) {
   const { kind, release } = run.header;
-  const checks = judgedChecks(run);
+  const checks = checksToReport(run);
   const all = kind === 'conformance' ? oneForEachBug(run, earlier) : findingsOf(checks);
   const findings = all.slice(0, MOST_FINDINGS);
   /** One entry per rule, made from its first finding. */
@@ -149,16 +149,18 @@ function findingsOf(checks: readonly Check[]): readonly Finding[] {
  * that shows it best, and gets the explanation of that case.
  */
 function oneForEachBug(run: RunRecord, earlier: readonly RunRecord[]): readonly Finding[] {
-  const checks = judgedChecks(run);
+  const checks = checksToReport(run);
   const findings = findingsOf(checks);
   const causes = causesOf(checks);
-  const bugs = newCauses(causes, run, earlier).map(({ example: { check, evidence, explanation } }): Finding => {
-    const isOfRule = (rule: string) => (each: Finding) =>
-      each.check.suite === 'clauses' && each.check.required && each.rule === rule;
-    const [ofClause] = explanation.rules.flatMap((rule) => findings.filter(isOfRule(rule)));
-    return { ...(ofClause ?? { rule: evidence.label || check.suite, check, evidence }), explanation };
-  });
-  const covered = new Set([...repeatedFailures(checks).keys(), ...causes.map(({ example }) => example.check)]);
+  const bugs = causesNotInEarlierRuns(causes, run, earlier).map(
+    ({ example: { check, evidence, explanation } }): Finding => {
+      const isOfRule = (rule: string) => (each: Finding) =>
+        each.check.suite === 'clauses' && each.check.required && each.rule === rule;
+      const [ofClause] = explanation.rules.flatMap((rule) => findings.filter(isOfRule(rule)));
+      return { ...(ofClause ?? { rule: evidence.label || check.suite, check, evidence }), explanation };
+    },
+  );
+  const covered = new Set([...duplicateFailures(checks).keys(), ...causes.map(({ example }) => example.check)]);
   return [...bugs, ...findings.filter(({ check }) => !covered.has(check) && check.followsFrom === undefined)];
 }
 
@@ -178,7 +180,9 @@ function invocationOf(run: RunRecord, checks: readonly Check[], left: number): o
         message: { text: plain(`${name}: ${verdict}: ${why}`) },
       })),
       ...warnings.map((each) => ({ level: 'warning', message: { text: plain(warningText(each)) } })),
-      ...(left === 0 ? [] : [{ level: 'warning', message: { text: `${counted(left, 'more finding')} left out` } }]),
+      ...(left === 0
+        ? []
+        : [{ level: 'warning', message: { text: `${countWithNoun(left, 'more finding')} left out` } }]),
     ],
   };
 }
@@ -215,7 +219,7 @@ function messageOf({ check, evidence, explanation }: Finding): string {
   const name = `${check.name}: ${check.why}`;
   if (evidence === null) return plain(name);
   const { seen, schedule, fix, replay } = evidence;
-  const steps = elided(
+  const steps = withMiddleOmitted(
     schedule.map(({ text }, index) => `${index + 1}. ${text}`),
     STEPS,
     (count) => `${count} more steps`,
@@ -258,12 +262,12 @@ function fingerprints(): (finding: Finding) => string {
 
 /** One line without anything that SARIF readers turn into a link. */
 function plain(text: string): string {
-  return truncated(oneLine(text), LONGEST_LINE).replaceAll('](', '] (');
+  return truncated(sanitizedLine(text), LONGEST_LINE).replaceAll('](', '] (');
 }
 
 /** Relative to the root of the repository, as the command named it. */
 function uriOf(path: string): string {
-  const segments = oneLine(path)
+  const segments = sanitizedLine(path)
     .replaceAll('\\', '/')
     .replace(/^(\.\/)+/, '')
     .split('/');

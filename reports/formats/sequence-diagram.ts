@@ -3,7 +3,7 @@
  * that names cannot break or change a diagram. The length stays far below Mermaid's limit of 50,000 characters.
  */
 import type { ScheduleStep } from '../../properties/results/result.ts';
-import { counted, oneLine, truncated } from '../characters.ts';
+import { countWithNoun, sanitizedLine, truncated } from '../characters.ts';
 
 const STEPS = 30;
 const LONGEST_NAME = 40;
@@ -25,7 +25,7 @@ export function sequenceDiagram(schedule: readonly ScheduleStep[]): readonly str
       ? `  Note over ${nameOf(from)}: ${mermaidLabel(text, LONGEST_TEXT)}`
       : `  ${nameOf(from)}->>${nameOf(to)}: ${mermaidLabel(text, LONGEST_TEXT)}`;
   const everybody = parties.length === 1 ? 'p1' : `p1,p${parties.length}`;
-  const missing = counted(schedule.length - first.length - last.length, 'more step');
+  const missing = countWithNoun(schedule.length - first.length - last.length, 'more step');
   return [
     'sequenceDiagram',
     ...parties.map((party) => `  participant ${nameOf(party)} as ${mermaidLabel(party, LONGEST_NAME)}`),
@@ -37,9 +37,9 @@ export function sequenceDiagram(schedule: readonly ScheduleStep[]): readonly str
 
 /** Only a text that could take the diagram beyond Mermaid's limit is cut. */
 export function mermaidLabel(text: string, longest: number): string {
-  const whole = escaped(oneLine(text).trim());
+  const whole = escaped(sanitizedLine(text).trim());
   if (whole.length <= longest * LONGEST_REFERENCE) return whole || '(nothing)';
-  return escaped(truncated(oneLine(text).trim(), longest));
+  return escaped(truncated(sanitizedLine(text).trim(), longest));
 }
 
 const escaped = (text: string): string => text.replace(NOT_PLAIN, (character) => `#${character.codePointAt(0) ?? 0};`);

@@ -4,22 +4,26 @@
  * the colours and look-ups that formats need.
  */
 
-import { counted } from '../characters.ts';
+import { countWithNoun } from '../characters.ts';
 import { conclusionOf } from '../checks.ts';
 import { runsPage } from '../html/index.ts';
 import { warningCount } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
-import type { RunRecord, TimedRun } from '../run/record.ts';
+import type { RecordWithTimings, RunRecord } from '../run/record.ts';
 import { shortRunCaveat } from '../run/short-run.ts';
 import { annotations } from './annotations.ts';
 import { ctrfOfRuns } from './ctrf.ts';
 import { type FormatContext, formatted, type RunFormat } from './index.ts';
-import { judgedChecks } from './judged-checks.ts';
+import { checksToReport } from './judged-checks.ts';
 import { junitOfRuns } from './junit.ts';
 import { markdown } from './markdown.ts';
 import { sarifOfRuns } from './sarif.ts';
 
-export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], context: FormatContext): string {
+export function formattedTogether(
+  format: RunFormat,
+  runs: readonly RecordWithTimings[],
+  context: FormatContext,
+): string {
   const records = runs.map(({ record }) => record);
   const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, context).trimEnd());
   switch (format) {
@@ -45,8 +49,8 @@ export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], 
 }
 
 /** The runs with a violation come first. */
-export function markdownOfRuns(runs: readonly TimedRun[]): string {
-  const rankOf = ({ record }: TimedRun): number => (record.end?.conclusion === 'violated' ? 0 : 1);
+export function markdownOfRuns(runs: readonly RecordWithTimings[]): string {
+  const rankOf = ({ record }: RecordWithTimings): number => (record.end?.conclusion === 'violated' ? 0 : 1);
   const sorted = runs.toSorted((a, b) => rankOf(a) - rankOf(b));
   const records = sorted.map(({ record }) => record);
   const sections = sorted.map(({ record, envelope }, at) => markdown(record, envelope, records.slice(0, at)).trimEnd());
@@ -54,11 +58,11 @@ export function markdownOfRuns(runs: readonly TimedRun[]): string {
 }
 
 function summary(records: readonly RunRecord[]): string {
-  const held = records.filter((record) => conclusionOf(judgedChecks(record)) === 'held').length;
+  const held = records.filter((record) => conclusionOf(checksToReport(record)) === 'held').length;
   const counts = [
-    `${held} of ${counted(records.length, 'run')} held`,
+    `${held} of ${countWithNoun(records.length, 'run')} held`,
     warningCount(records.flatMap(remarksOfRun)) ?? [],
     shortRunCaveat(records) ?? [],
   ];
-  return `${conclusionOf(records.flatMap(judgedChecks))}: ${counts.flat().join('; ')}`;
+  return `${conclusionOf(records.flatMap(checksToReport))}: ${counts.flat().join('; ')}`;
 }

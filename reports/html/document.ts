@@ -4,7 +4,7 @@
  */
 import type { Timeline } from '../../properties/results/timeline.ts';
 import type { MeaningOf } from './figure/panel.ts';
-import { signs } from './figure/signs.ts';
+import { eventSymbolDefinitions } from './figure/signs.ts';
 import { type HtmlPart, html } from './markup.ts';
 
 /** What `browser/` is bundled to. */
@@ -55,7 +55,7 @@ export function htmlDocument(parts: DocumentParts, { style, script, scriptDigest
 <style>${{ markup: style }}</style>
 </head>
 <body>
-${signs()}
+${eventSymbolDefinitions()}
 ${body}
 <script type="application/json" id="data">${{ markup: inertJson(data) }}</script>
 <script>${{ markup: script }}</script>

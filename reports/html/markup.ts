@@ -2,7 +2,7 @@
  * Markup is written with one template, which escapes every text that it is given. So nothing that a target or a trace
  * says can become an element, an attribute or a change of the reading direction.
  */
-import { oneLine } from '../characters.ts';
+import { sanitizedLine } from '../characters.ts';
 
 export interface Markup {
   readonly markup: string;
@@ -19,7 +19,7 @@ export function html(strings: TemplateStringsArray, ...parts: readonly HtmlPart[
 }
 
 /** A name in the middle of a sentence. Its letters may run from right to left, and must not turn the rest around. */
-export const name = (text: string): Markup => html`<bdi>${text}</bdi>`;
+export const isolatedName = (text: string): Markup => html`<bdi>${text}</bdi>`;
 
 /** Splits the text at a mark that comes in pairs. A text with an odd number of the marks stays as it is. */
 function withPairs(
@@ -37,7 +37,7 @@ function withPairs(
 const withDefinitions = (text: string): HtmlPart => withPairs(text, '**', (term) => html`<b>${term}</b>`, String);
 
 /** Our messages write code between backticks, and the drafts write what they define between pairs of asterisks. */
-export function prose(text: string | null | undefined): HtmlPart {
+export function inlineMarkdown(text: string | null | undefined): HtmlPart {
   if (text === null || text === undefined) return undefined;
   return withPairs(text, '`', (code) => html`<code>${code}</code>`, withDefinitions);
 }
@@ -45,6 +45,6 @@ export function prose(text: string | null | undefined): HtmlPart {
 function toHtml(part: HtmlPart): string {
   if (part === undefined || part === false) return '';
   if (typeof part === 'number') return String(part);
-  if (typeof part === 'string') return oneLine(part).replace(/[&<>"]/g, (each) => REFERENCES[each] ?? '');
+  if (typeof part === 'string') return sanitizedLine(part).replace(/[&<>"]/g, (each) => REFERENCES[each] ?? '');
   return 'markup' in part ? part.markup : part.map(toHtml).join('');
 }

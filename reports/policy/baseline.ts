@@ -36,7 +36,7 @@ const acceptedSchema = z.strictObject({
   owner: text.describe('Who is responsible for the repair.'),
   expires: z.iso.date().describe('The last day on which the entry counts, as in `2027-01-31`.'),
 });
-export type Accepted = z.infer<typeof acceptedSchema>;
+export type BaselineEntry = z.infer<typeof acceptedSchema>;
 
 export const baselineSchema = z.strictObject({
   format: z.literal(BASELINE_FORMAT),
@@ -56,15 +56,15 @@ export type Baseline = z.infer<typeof baselineSchema>;
 export const EMPTY_BASELINE: Baseline = { format: BASELINE_FORMAT, version: 1, accepted: [] };
 
 export function isEntryForCheck(
-  accepted: Accepted,
+  accepted: BaselineEntry,
   { suite, subject, name }: Pick<Check, 'suite' | 'subject' | 'name'>,
 ): boolean {
   return accepted.suite === suite && accepted.subject === subject && accepted.check === name;
 }
 
 /** The entries that may excuse a run in this place. Those that name its suite come first, then those that name its folder. */
-export function entriesFor(place: RunLocation, { accepted }: Baseline): readonly Accepted[] {
-  const precision = ({ folder, testSuite }: Accepted): number =>
+export function entriesFor(place: RunLocation, { accepted }: Baseline): readonly BaselineEntry[] {
+  const precision = ({ folder, testSuite }: BaselineEntry): number =>
     2 * Number(testSuite !== undefined) + Number(folder !== undefined);
   return accepted.filter((entry) => isForPlace(entry, place)).toSorted((a, b) => precision(b) - precision(a));
 }
@@ -100,14 +100,14 @@ export function placedChecksOf(records: readonly RunRecord[]): readonly PlacedCh
   });
 }
 
-const isEntryOf = (accepted: Accepted, check: PlacedCheck): boolean =>
+const isEntryOf = (accepted: BaselineEntry, check: PlacedCheck): boolean =>
   isEntryForCheck(accepted, check) && isForPlace(accepted, check.place);
 
 const isFailing = ({ required, verdict }: Check): boolean => required && verdict === 'violated';
 
 /** The places in which this entry excuses a failure, and no more precise entry does. */
 export function placesExcusedBy(
-  entry: Accepted,
+  entry: BaselineEntry,
   baseline: Baseline,
   checks: readonly PlacedCheck[],
 ): readonly RunLocation[] {
@@ -122,7 +122,7 @@ export function placesExcusedBy(
 export function splitByPlace(baseline: Baseline, checks: readonly PlacedCheck[]): Baseline {
   const accepted = baseline.accepted.flatMap((entry) => {
     const { suite, subject, check, folder: _, testSuite, ...terms } = entry;
-    const entryFor = (place: RunLocation): Accepted => ({
+    const entryFor = (place: RunLocation): BaselineEntry => ({
       suite,
       subject,
       check,
@@ -137,7 +137,7 @@ export function splitByPlace(baseline: Baseline, checks: readonly PlacedCheck[])
 }
 
 /** ISO dates can be compared as text. */
-export function isExpired({ expires }: Accepted, today: string): boolean {
+export function isExpired({ expires }: BaselineEntry, today: string): boolean {
   return expires < today;
 }
 
@@ -148,7 +148,7 @@ export function isExpired({ expires }: Accepted, today: string): boolean {
 export function updatedBaseline(
   { accepted }: Baseline,
   checks: readonly PlacedCheck[],
-  words: Pick<Accepted, 'reason' | 'owner' | 'expires'>,
+  words: Pick<BaselineEntry, 'reason' | 'owner' | 'expires'>,
 ): Baseline {
   const failing = checks.filter(isFailing);
   const kept = accepted.filter(

@@ -8,26 +8,26 @@ import type { Job } from '../run/index.ts';
 import type { Baseline } from './baseline.ts';
 import { reasonsForFlakyRuns, reasonsForRunSetAside } from './earlier-failures.ts';
 import { reasonsForEntry, reasonsForUnrequestedRuns } from './entry-runs.ts';
-import { type Gate, sortedByStanding } from './gate.ts';
+import { type GateInput, sortedByStanding } from './gate.ts';
 import type { Policy } from './policy.ts';
-import type { Decision, Reason } from './reason.ts';
+import type { Decision, GateReason } from './reason.ts';
 import { refusedCommands } from './refused-commands.ts';
 import { reasonsForStaleExcuses, warningsOfSharedExcuses } from './stale-excuses.ts';
-import type { GivenRun } from './standing.ts';
+import type { InspectedRun } from './standing.ts';
 
 /** `today` is written as 2027-01-31. `job` is the CI job in which the gate runs, or null outside of CI. */
 export function decideGate(
   policy: Policy,
   baseline: Baseline,
-  given: readonly GivenRun[],
+  given: readonly InspectedRun[],
   today: string,
   job: Job | null = null,
 ): Decision {
-  const gate: Gate = { entries: policy.evidence, baseline, today, ...sortedByStanding(given, job) };
+  const gate: GateInput = { entries: policy.evidence, baseline, today, ...sortedByStanding(given, job) };
   const reasons = [
     ...gate.entries.flatMap((entry) => reasonsForEntry(entry, gate)),
     ...reasonsForUnrequestedRuns(gate),
-    ...gate.setAside.flatMap((each) => reasonsForRunSetAside(each, gate)),
+    ...gate.disqualifiedRuns.flatMap((each) => reasonsForRunSetAside(each, gate)),
     ...reasonsForFlakyRuns(gate),
     ...refusedCommands(given, gate.entries, job),
     ...reasonsForStaleExcuses(gate),
@@ -36,7 +36,7 @@ export function decideGate(
   return { answer: worstAnswer(reasons), reasons };
 }
 
-function worstAnswer(reasons: readonly Reason[]): Decision['answer'] {
+function worstAnswer(reasons: readonly GateReason[]): Decision['answer'] {
   if (reasons.some(({ answer }) => answer === 'no')) return 'no';
   return reasons.some(({ answer }) => answer === 'missing') ? 'missing' : 'yes';
 }

@@ -4,28 +4,28 @@
  */
 
 import { isOfSameCode } from '../run/index.ts';
-import { type Excuses, type Gate, isSameBuild, type SetAsideRun } from './gate.ts';
+import { type DatedBaseline, type DisqualifiedRun, type GateInput, isSameBuild } from './gate.ts';
 import { areOtherSuites } from './place.ts';
 import { matchesEntry, testsSameSubject } from './policy.ts';
-import { isObjection, type Reason } from './reason.ts';
-import { entryWithoutDemands, nameOutsidePolicy, reasonsForRun } from './run-verdict.ts';
+import { type GateReason, isObjection } from './reason.ts';
+import { entryWithoutDemands, labelOfUnrequestedRun, reasonsForRun } from './run-verdict.ts';
 import { repeatsTest } from './same-test.ts';
-import type { GivenRun } from './standing.ts';
+import type { InspectedRun } from './standing.ts';
 
 /**
  * A run that was set aside proves no pass, but its failures may count until it has a successor. A successor is a valid run of the same subject. After a
  * failure, it must also repeat the test that failed.
  */
-export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate): readonly Reason[] {
+export function reasonsForRunSetAside({ run, standing }: DisqualifiedRun, gate: GateInput): readonly GateReason[] {
   const entry = gate.entries.find((each) => matchesEntry(each, run.record));
-  const about = entry?.name ?? nameOutsidePolicy(run);
+  const about = entry?.name ?? labelOfUnrequestedRun(run);
   const failures = unexcusedFailures(run, about, gate);
   const hasFailed = failures.length > 0;
   /** This test has let its failure through only because the gate would fail the job, so nothing cancels the failure. */
   if (hasFailed && run.isLeftToGate === true) return failures;
   const isSuccessor = hasFailed ? repeatsTest : testsSameSubject;
-  const successors = gate.counting.filter((later) => isSuccessor(run.record, later.record));
-  const missing = (why: string): readonly Reason[] => [{ about, run: run.path, answer: 'missing', why }];
+  const successors = gate.validRuns.filter((later) => isSuccessor(run.record, later.record));
+  const missing = (why: string): readonly GateReason[] => [{ about, run: run.path, answer: 'missing', why }];
   switch (standing.kind) {
     case 'outdated': {
       /** Only a run on changed code shows that a failure is repaired. */
@@ -50,7 +50,7 @@ export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate
   }
 }
 
-function unexcusedFailures(run: GivenRun, about: string, excuses: Excuses): readonly Reason[] {
+function unexcusedFailures(run: InspectedRun, about: string, excuses: DatedBaseline): readonly GateReason[] {
   const { end } = run.record;
   const hasFailed = end !== null && end.conclusion !== 'held';
   return hasFailed ? reasonsForRun(entryWithoutDemands(run, about), run, excuses).filter(isObjection) : [];
@@ -60,7 +60,7 @@ function unexcusedFailures(run: GivenRun, about: string, excuses: Excuses): read
  * Whether both runs began on the same code. A file that a job writes after the second run has repaired nothing. `digestOfChanged` covers what the files
  * that have changed since held during a run.
  */
-function isRetryOnSameCode(first: GivenRun, second: GivenRun): boolean {
+function isRetryOnSameCode(first: InspectedRun, second: InspectedRun): boolean {
   const { code, release } = first.record.header;
   const later = second.record.header;
   if (code === undefined || later.code === undefined || release !== later.release) return false;
@@ -70,9 +70,9 @@ function isRetryOnSameCode(first: GivenRun, second: GivenRun): boolean {
 }
 
 /** A retry that passed does not cancel a failure of the same build. The user is told why the failure still counts. */
-export function reasonsForFlakyRuns(gate: Gate): readonly Reason[] {
-  const passed = gate.counting.filter(({ record }) => record.end?.conclusion === 'held');
-  return gate.counting.flatMap((run): readonly Reason[] => {
+export function reasonsForFlakyRuns(gate: GateInput): readonly GateReason[] {
+  const passed = gate.validRuns.filter(({ record }) => record.end?.conclusion === 'held');
+  return gate.validRuns.flatMap((run): readonly GateReason[] => {
     const retry = passed.find(
       ({ record }) =>
         testsSameSubject(run.record, record) &&
@@ -83,6 +83,6 @@ export function reasonsForFlakyRuns(gate: Gate): readonly Reason[] {
     const hasFailed = reasonsForRun(entryWithoutDemands(run), run, gate).some(isObjection);
     if (!hasFailed) return [];
     const why = `a repeat takes nothing back: ${retry.path} is of the same build. Change it, or remove ${run.path} if something else was at fault`;
-    return [{ about: nameOutsidePolicy(run), run: run.path, answer: 'missing', why }];
+    return [{ about: labelOfUnrequestedRun(run), run: run.path, answer: 'missing', why }];
   });
 }

@@ -10,16 +10,16 @@
 import { combinedEffort, type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
 import { isAcceptedBy } from '../../properties/results/remarks/index.ts';
-import { misspeltName } from '../../properties/results/unknown-name.ts';
+import { intendedNameIfTypo } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
-import { SHARE_PLAYED } from './member-efforts.ts';
-import { scriptsLeftOpen } from './migration.ts';
-import { PLAN_MEMBERS, type PlanFieldTable } from './plan-members.ts';
+import { PERCENT_RUN_AMOUNT } from './member-efforts.ts';
+import { unpinnedScripts } from './migration.ts';
+import { PLAN_FIELDS, type PlanFieldTable } from './plan-members.ts';
 
 /** Each field of the run's plan may add to the effort, as the table `PLAN_FIELDS` says. `test` is the normal form of the file that describes the test. */
 export function effortOf(record: RunRecord): Effort {
   const { kind, plan, test } = record.header;
-  const ofPlan = effortsOfMembers(PLAN_MEMBERS[kind], plan, record).reduce(combinedEffort, {});
+  const ofPlan = effortsOfMembers(PLAN_FIELDS[kind], plan, record).reduce(combinedEffort, {});
   return withoutEmptyFields({ ...ofPlan, ...(test && { tests: [test] }) });
 }
 
@@ -108,13 +108,13 @@ function weakerAmounts(side: 'atLeast' | 'atMost', asked: Effort, done: Effort):
     }
     /** A shallower search lacks the amounts of the greater depths, and the sentence about its depth says enough. */
     if (isShallower && isAmountOfOneDepth(name)) return [];
-    const meant = misspeltName(name, Object.keys(amounts));
+    const meant = intendedNameIfTypo(name, Object.keys(amounts));
     return [`${name} ${demand}, and this run has none${meant ? ` (the nearest known name is "${meant}")` : ''}`];
   });
 }
 
 /** Such amounts are `percent of the planned schedules played at depth 2` and `samples at depth 3`. */
-const isAmountOfOneDepth = (name: string): boolean => name.startsWith(SHARE_PLAYED) || name.startsWith('samples');
+const isAmountOfOneDepth = (name: string): boolean => name.startsWith(PERCENT_RUN_AMOUNT) || name.startsWith('samples');
 
 /** JSON has no infinity, so the greatest safe integer stands for it. */
 const amountText = (value: number): string => (value === Number.MAX_SAFE_INTEGER ? 'unlimited' : String(value));
@@ -136,19 +136,19 @@ const wronglyAcceptedWarnings = (
 ): readonly string[] => acceptedWarnings.filter((id) => !isAcceptedBy(allowed, id));
 
 /** Names the parts of a run's effort that the policy does not constrain, so that a later run could weaken them. */
-export function leftOpen(asked: Effort, done: Effort): readonly string[] {
+export function unconstrainedEffort(asked: Effort, done: Effort): readonly string[] {
   const bounded = { ...asked.atLeast, ...asked.atMost };
   const amounts = Object.keys({ ...done.atLeast, ...done.atMost }).filter((name) => !Object.hasOwn(bounded, name));
   const faults = done.without !== undefined && asked.without === undefined ? ['the faults left out'] : [];
   const features = (done.with ?? []).filter((name) => asked.with?.includes(name) !== true);
   const isTestOpen = done.tests !== undefined && !asked.tests?.length;
-  const edits = isTestOpen ? ['edits of the test itself'] : scriptsLeftOpen(asked, done);
+  const edits = isTestOpen ? ['edits of the test itself'] : unpinnedScripts(asked, done);
   return [...new Set([...amounts.map(groupOfAmount), ...faults, ...features, ...edits])];
 }
 
 /** Related amounts get one name, which keeps the message short. */
 function groupOfAmount(name: string): string {
-  if (name.startsWith(SHARE_PLAYED)) return 'the share of planned schedules played';
+  if (name.startsWith(PERCENT_RUN_AMOUNT)) return 'the share of planned schedules played';
   if (name.startsWith('faults.')) return 'the faults left out';
   return name.startsWith('limits.') || SCENARIO_LIMITS.includes(name) ? 'the limits' : name;
 }

@@ -3,22 +3,22 @@
  * must pass. A run that no entry asks for must pass too. A run is *valid* if it can prove a pass of the present code.
  */
 
-import { nearestText } from '../../properties/results/unknown-name.ts';
-import { type NamedRecord, planKeyOf } from '../run/index.ts';
+import { nearestNameAdvice } from '../../properties/results/unknown-name.ts';
+import { planKeyOf, type RecordWithPath } from '../run/index.ts';
 import { isShortRun } from '../run/short-run.ts';
-import { effortOf, leftOpen } from './effort.ts';
-import type { Gate } from './gate.ts';
+import { effortOf, unconstrainedEffort } from './effort.ts';
+import type { GateInput } from './gate.ts';
 import { factsOf, hasSubjectOf, matchesEntry, type PolicyEntry } from './policy.ts';
-import { isObjection, type Reason } from './reason.ts';
+import { type GateReason, isObjection } from './reason.ts';
 import { entryWithoutDemands, reasonsForRun } from './run-verdict.ts';
 import { shortfalls } from './shortfalls.ts';
-import type { GivenRun } from './standing.ts';
+import type { InspectedRun } from './standing.ts';
 
-export function reasonsForEntry(entry: PolicyEntry, gate: Gate): readonly Reason[] {
-  const runs = gate.counting.filter((run) => isRunOfEntry(entry, run));
+export function reasonsForEntry(entry: PolicyEntry, gate: GateInput): readonly GateReason[] {
+  const runs = gate.validRuns.filter((run) => isRunOfEntry(entry, run));
   const largeEnough = runs.filter((run) => shortfalls(entry, run).length === 0);
   const isSatisfied = countOfPlans(largeEnough) >= entry.runs;
-  const reasons = runs.flatMap((run): readonly Reason[] => {
+  const reasons = runs.flatMap((run): readonly GateReason[] => {
     /** If enough runs are as large as the entry requires, a further, smaller run only has to pass. */
     const isSpare = isSatisfied && !largeEnough.includes(run);
     if (isSpare) return reasonsForRun(entryWithoutDemands(run, entry.name), run, gate);
@@ -30,26 +30,30 @@ export function reasonsForEntry(entry: PolicyEntry, gate: Gate): readonly Reason
 }
 
 /** Only runs with different plans add up, so a record that is given twice counts once. */
-const countOfPlans = (runs: readonly NamedRecord[]): number =>
+const countOfPlans = (runs: readonly RecordWithPath[]): number =>
   new Set(runs.map(({ record }) => planKeyOf(record.header))).size;
 
 /** Matching facts are not enough, because the same command may test another program in another folder. */
-const isRunOfEntry = (entry: PolicyEntry, run: GivenRun): boolean =>
+const isRunOfEntry = (entry: PolicyEntry, run: InspectedRun): boolean =>
   matchesEntry(entry, run.record) && differingFiles(entry, run).length === 0;
 
 /** The tested files of the run that have other content in the folder that the entry is about. */
-const differingFiles = ({ facts }: PolicyEntry, { otherFiles }: GivenRun): readonly string[] =>
+const differingFiles = ({ facts }: PolicyEntry, { otherFiles }: InspectedRun): readonly string[] =>
   (facts.folder === undefined ? otherFiles?.here : otherFiles?.inFolder) ?? [];
 
 /** Adds to a yes the options of the run that the entry does not constrain, since a later run could weaken them. */
-function withLeftOpen(reason: Reason, { effort = {} }: PolicyEntry, { record }: NamedRecord): Reason {
-  const open = leftOpen(effort, effortOf(record));
+function withLeftOpen(reason: GateReason, { effort = {} }: PolicyEntry, { record }: RecordWithPath): GateReason {
+  const open = unconstrainedEffort(effort, effortOf(record));
   if (open.length === 0) return reason;
   return { ...reason, why: `${reason.why}; the policy leaves open: ${open.join(', ')} (--write-policy records that)` };
 }
 
 /** Says why each run with the right facts does not count. If there is no such run, it says what the entry asks for. */
-function whyTooFewRuns(entry: PolicyEntry, count: number, { counting, setAside }: Gate): string {
+function whyTooFewRuns(
+  entry: PolicyEntry,
+  count: number,
+  { validRuns: counting, disqualifiedRuns: setAside }: GateInput,
+): string {
   const whySetAside = setAside.filter(({ run }) => matchesEntry(entry, run.record)).map(({ standing }) => standing.why);
   const whyOfOtherFolder = counting
     .filter((run) => matchesEntry(entry, run.record) && !isRunOfEntry(entry, run))
@@ -69,16 +73,16 @@ function whyTooFewRuns(entry: PolicyEntry, count: number, { counting, setAside }
 }
 
 /** A fact that no run of the entry's kind has is probably misspelt, and no run would ever match the entry. */
-function unknownFactsText({ kind, facts }: PolicyEntry, runs: readonly NamedRecord[]): string {
+function unknownFactsText({ kind, facts }: PolicyEntry, runs: readonly RecordWithPath[]): string {
   const known = runs.flatMap(({ record }) => (record.header.kind === kind ? factsOf(record) : []));
   const names = known.map(({ name }) => name);
   const unknown = known.length === 0 ? [] : Object.keys(facts).filter((name) => !names.includes(name));
-  return unknown.map((name) => `; no run has a fact "${name}" (${nearestText(name, names)})`).join('');
+  return unknown.map((name) => `; no run has a fact "${name}" (${nearestNameAdvice(name, names)})`).join('');
 }
 
 /** A run that the policy does not ask for must pass too, because it was given to the gate. */
-export function reasonsForUnrequestedRuns(gate: Gate): readonly Reason[] {
-  return gate.counting
+export function reasonsForUnrequestedRuns(gate: GateInput): readonly GateReason[] {
+  return gate.validRuns
     .filter((run) => !gate.entries.some((entry) => isRunOfEntry(entry, run)))
     .flatMap((run) => reasonsForRun(entryWithoutDemands(run), run, gate));
 }

@@ -4,31 +4,31 @@
  */
 
 import type { Check } from '../check.ts';
-import { type Job, type NamedRecord, planKeyOf, type RunRecord } from '../run/index.ts';
+import { type Job, planKeyOf, type RecordWithPath, type RunRecord } from '../run/index.ts';
 import type { Baseline } from './baseline.ts';
 import type { PolicyEntry } from './policy.ts';
-import { isCommand } from './refused-commands.ts';
-import { type GivenRun, type RunStanding, standingOf } from './standing.ts';
+import { isRefusedCommand } from './refused-commands.ts';
+import { type InspectedRun, type RunStanding, standingOf } from './standing.ts';
 
 /** The baseline, and the date by which its excuses expire. */
-export interface Excuses {
+export interface DatedBaseline {
   readonly baseline: Baseline;
   /** The date is written as 2027-01-31. */
   readonly today: string;
 }
 
 /** A run that cannot prove a pass of the present code. Its standing says why not. */
-export interface SetAsideRun {
-  readonly run: GivenRun;
+export interface DisqualifiedRun {
+  readonly run: InspectedRun;
   readonly standing: Exclude<RunStanding, { readonly kind: 'counts' }>;
 }
 
 /** Everything that the steps of the decision read. */
-export interface Gate extends Excuses {
+export interface GateInput extends DatedBaseline {
   readonly entries: readonly PolicyEntry[];
   /** The runs that can prove a pass of the present code. */
-  readonly counting: readonly GivenRun[];
-  readonly setAside: readonly SetAsideRun[];
+  readonly validRuns: readonly InspectedRun[];
+  readonly disqualifiedRuns: readonly DisqualifiedRun[];
 }
 
 export const isViolated = ({ verdict }: Check): boolean => verdict === 'violated';
@@ -38,17 +38,20 @@ export const isSameBuild = (a: RunRecord, b: RunRecord): boolean =>
   a.header.folder === b.header.folder && JSON.stringify(a.header.files) === JSON.stringify(b.header.files);
 
 /** A run is in neither list if a complete run has replaced it. */
-export function sortedByStanding(given: readonly GivenRun[], job: Job | null): Pick<Gate, 'counting' | 'setAside'> {
-  const current: GivenRun[] = [];
-  const setAside: SetAsideRun[] = [];
-  for (const run of given.filter((each) => !isCommand(each))) {
+export function sortedByStanding(
+  given: readonly InspectedRun[],
+  job: Job | null,
+): Pick<GateInput, 'validRuns' | 'disqualifiedRuns'> {
+  const current: InspectedRun[] = [];
+  const setAside: DisqualifiedRun[] = [];
+  for (const run of given.filter((each) => !isRefusedCommand(each))) {
     const standing = standingOf(run, job);
     if (standing.kind === 'counts') current.push(run);
     else setAside.push({ run, standing });
   }
   return {
-    counting: current.filter((run) => !isFinishedByAnother(run, current) && !isMerged(run, current)),
-    setAside: setAside.filter(({ run }) => !isMerged(run, current)),
+    validRuns: current.filter((run) => !isFinishedByAnother(run, current) && !isMerged(run, current)),
+    disqualifiedRuns: setAside.filter(({ run }) => !isMerged(run, current)),
   };
 }
 
@@ -56,13 +59,13 @@ export function sortedByStanding(given: readonly GivenRun[], job: Job | null): P
  * Whether this run was killed, and another run has finished the same plan. The same plan gives the same result, except
  * in a test of a real program (the kind `conformance`), where the killed run may have seen a failure of its own.
  */
-function isFinishedByAnother({ record }: GivenRun, runs: readonly GivenRun[]): boolean {
+function isFinishedByAnother({ record }: InspectedRun, runs: readonly InspectedRun[]): boolean {
   if (record.end !== null || record.header.kind === 'conformance') return false;
   return runs.some((other) => other.record.end !== null && hasSamePlan(other.record, record));
 }
 
 /** Whether this is a shard, and one of `runs` is the complete run, with all violations of the shard. */
-export function isMerged({ record: shard }: NamedRecord, runs: readonly NamedRecord[]): boolean {
+export function isMerged({ record: shard }: RecordWithPath, runs: readonly RecordWithPath[]): boolean {
   if (!isShard(shard)) return false;
   const violationsOf = ({ checks }: RunRecord): readonly string[] =>
     checks.filter(isViolated).map(({ suite, subject, name }) => JSON.stringify([suite, subject, name]));

@@ -8,5 +8,5 @@ export { decideGate } from './decision.ts';
 export { isMerged } from './gate.ts';
 export { policyOf, policySchema, testsSameSubject } from './policy.ts';
 export type { Decision } from './reason.ts';
-export { type GivenRun, type OtherFiles, type Since, standingOf } from './standing.ts';
+export { type ChangesSinceRun, type InspectedRun, type OtherFiles, standingOf } from './standing.ts';
 export { decisionJson, decisionText } from './text.ts';

@@ -11,7 +11,7 @@
 
 import type { Check } from '../check.ts';
 import { checksOfRun, type RunHeader, type RunRecord } from '../run/index.ts';
-import { type Accepted, type Baseline, entriesFor, isEntryForCheck } from './baseline.ts';
+import { type Baseline, type BaselineEntry, entriesFor, isEntryForCheck } from './baseline.ts';
 import { isForPlace, placeOf } from './place.ts';
 
 const isTestOfHooks = ({ plan }: RunHeader): boolean => Object(plan).role === 'hooks';
@@ -19,7 +19,7 @@ const targetOf = ({ plan }: RunHeader): string => String(Object(plan).target);
 const violationsIn = (record: RunRecord): readonly Check[] =>
   checksOfRun(record).filter(({ verdict }) => verdict === 'violated');
 
-const excusesHooksIn = (excuse: Accepted, record: RunRecord): boolean =>
+const excusesHooksIn = (excuse: BaselineEntry, record: RunRecord): boolean =>
   isTestOfHooks(record.header) &&
   isForPlace(excuse, placeOf(record.header)) &&
   violationsIn(record).some((check) => isEntryForCheck(excuse, check));
@@ -38,7 +38,7 @@ function bugsOf(checks: readonly Check[]): readonly string[] {
  * An excuse without `bugs` knows the bugs that its own case shows in this run. If it is the excuse of a clause, it
  * knows none, because the check of a clause sums up many cases.
  */
-function bugsKnownTo(excuse: Accepted, record: RunRecord): readonly string[] {
+function bugsKnownTo(excuse: BaselineEntry, record: RunRecord): readonly string[] {
   if (excuse.bugs !== undefined) return excuse.bugs[targetOf(record.header)] ?? [];
   return bugsOf(violationsIn(record).filter((check) => check.suite === 'cases' && isEntryForCheck(excuse, check)));
 }
@@ -47,23 +47,27 @@ function bugsKnownTo(excuse: Accepted, record: RunRecord): readonly string[] {
  * Returns the excuse that names this check, of any kind of run. A release may add a case that a known bug of hooks
  * fails too, so an excuse of another check also serves if it knows all bugs that this check shows.
  */
-export function excuseFor(baseline: Baseline, check: Check, record: RunRecord): Accepted | undefined {
+export function excuseFor(baseline: Baseline, check: Check, record: RunRecord): BaselineEntry | undefined {
   const accepted = entriesFor(placeOf(record.header), baseline);
   const bugs = check.verdict === 'violated' ? bugsOf([check]) : [];
-  const knowsAllBugs = (excuse: Accepted): boolean =>
+  const knowsAllBugs = (excuse: BaselineEntry): boolean =>
     bugs.length > 0 && excusesHooksIn(excuse, record) && bugs.every((bug) => bugsKnownTo(excuse, record).includes(bug));
   return accepted.find((excuse) => isEntryForCheck(excuse, check)) ?? accepted.find(knowsAllBugs);
 }
 
 /** Whether these excuses may cover each bug of the check. Returns undefined if the check shows no bug of hooks. */
-export function hasOnlyKnownBugs(excuses: readonly Accepted[], check: Check, header: RunHeader): boolean | undefined {
+export function hasOnlyKnownBugs(
+  excuses: readonly BaselineEntry[],
+  check: Check,
+  header: RunHeader,
+): boolean | undefined {
   const shown = isTestOfHooks(header) ? bugsOf([check]) : [];
   if (shown.length === 0) return undefined;
   return shown.every((bug) => excuses.some(({ bugs }) => bugs === undefined || bugs[targetOf(header)]?.includes(bug)));
 }
 
 /** The bugs of the run that none of these excuses lists for its target. */
-function unlistedBugs(excuses: readonly Accepted[], record: RunRecord): readonly string[] {
+function unlistedBugs(excuses: readonly BaselineEntry[], record: RunRecord): readonly string[] {
   const listed = excuses.flatMap(({ bugs }) => bugs?.[targetOf(record.header)] ?? []);
   return bugsOf(violationsIn(record)).filter((bug) => !listed.includes(bug));
 }
@@ -77,15 +81,16 @@ export function unknownBugs({ accepted }: Baseline, record: RunRecord): readonly
 }
 
 /** Adds the bugs of these runs to the excuses, for `--update-baseline`. An old excuse without `bugs` stays as it is. */
-export function withBugs(updated: Baseline, before: Baseline, records: readonly RunRecord[]): Baseline {
-  function withBugsOfRun(excuse: Accepted, record: RunRecord): Accepted {
+export function withBugsOfRuns(updated: Baseline, before: Baseline, records: readonly RunRecord[]): Baseline {
+  function withBugsOfRun(excuse: BaselineEntry, record: RunRecord): BaselineEntry {
     const added = excusesHooksIn(excuse, record) ? unlistedBugs([excuse], record) : [];
     if (added.length === 0) return excuse;
     const target = targetOf(record.header);
     return { ...excuse, bugs: { ...excuse.bugs, [target]: [...(excuse.bugs?.[target] ?? []), ...added].sort() } };
   }
-  const acceptsAnyBug = (excuse: Accepted): boolean => excuse.bugs === undefined && before.accepted.includes(excuse);
-  const completed = (excuse: Accepted): Accepted =>
+  const acceptsAnyBug = (excuse: BaselineEntry): boolean =>
+    excuse.bugs === undefined && before.accepted.includes(excuse);
+  const completed = (excuse: BaselineEntry): BaselineEntry =>
     acceptsAnyBug(excuse) ? excuse : records.reduce(withBugsOfRun, excuse);
   return { ...updated, accepted: updated.accepted.map(completed) };
 }

@@ -12,18 +12,18 @@ import {
   LEDGER_WITHOUT_FREE,
   PAST_ORDERS_AMOUNT,
 } from '../../properties/results/ledger-effort.ts';
-import { isAsked } from '../check.ts';
-import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
+import { isRequiredOrPreempted } from '../check.ts';
+import { DEPTH_FACT_PREFIX, PLANNED_FACT_SUFFIX, RANDOM_SCHEDULES_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
 
 type Amount = readonly [name: string, value: number];
 
-export const SHARE_PLAYED = 'percent of the planned schedules played';
+export const PERCENT_RUN_AMOUNT = 'percent of the planned schedules played';
 
 export const atLeast = (name: string, value: number): Effort => highestOf([[name, value]]);
 
 /** The effort of a feature that makes a run stronger if it is switched on. */
-export const withIf = (isOn: boolean, name: string): Effort => (isOn ? { with: [name] } : {});
+export const featureIf = (isOn: boolean, name: string): Effort => (isOn ? { with: [name] } : {});
 
 /** The highest value of each name. An amount of 0 asks for nothing, and is left out. */
 function highestOf(amounts: readonly Amount[]): Effort {
@@ -36,25 +36,25 @@ function highestOf(amounts: readonly Amount[]): Effort {
  * A plan says `LEDGER` if the test reads account balances. Only the run shows whether those balances include the free
  * funds. If they do not, the run has a fact that says so, and its effort has the weaker `LEDGER_WITHOUT_FREE` instead.
  */
-export function withLedgerAsSeen(effort: Effort, { about }: RunRecord): Effort {
+export function withObservedLedger(effort: Effort, { about }: RunRecord): Effort {
   const lacksFree = about.some(({ name, value }) => name === 'not seen' && String(value).startsWith(FREE_NOT_TESTED));
   if (!lacksFree) return effort;
   return { ...effort, with: effort.with?.map((feature) => (feature === LEDGER ? LEDGER_WITHOUT_FREE : feature)) };
 }
 
 /** A run without the case `hooks-many-orders` has made no past orders, whatever its ledger allows. */
-export function withPastOrdersAsSeen(effort: Effort, { checks }: RunRecord): Effort {
-  const hasCase = checks.some((check) => check.name === 'hooks-many-orders' && isAsked(check));
+export function withObservedPastOrders(effort: Effort, { checks }: RunRecord): Effort {
+  const hasCase = checks.some((check) => check.name === 'hooks-many-orders' && isRequiredOrPreempted(check));
   if (hasCase || effort.atLeast?.[PAST_ORDERS_AMOUNT] === undefined) return effort;
   return { ...effort, atLeast: { ...effort.atLeast, [PAST_ORDERS_AMOUNT]: 0 } };
 }
 
 /** Whether the run is one of `finality test effects`. No other plan has the field `isPruned`. */
-export const isOfEffects = ({ header }: RunRecord): boolean => Object(header.plan).isPruned !== undefined;
+export const isEffectsTest = ({ header }: RunRecord): boolean => Object(header.plan).isPruned !== undefined;
 
 /** `test effects` either searches for failures, or only replays the saved ones that its plan lists under `only`. */
-export const isSearchOfEffects = (record: RunRecord): boolean =>
-  isOfEffects(record) && !Array.isArray(Object(record.header.plan).only);
+export const isEffectsSearch = (record: RunRecord): boolean =>
+  isEffectsTest(record) && !Array.isArray(Object(record.header.plan).only);
 
 /**
  * `test --depth` is the greatest number of faults in one schedule. A time budget can end a search at any depth, so the
@@ -62,16 +62,16 @@ export const isSearchOfEffects = (record: RunRecord): boolean =>
  */
 export function effortOfDepth(depth: number, record: RunRecord): Effort {
   const { runs, effort } = Object(record.header.plan);
-  if (!isOfEffects(record)) {
-    const hasSearch = runs !== 0 && numberOf(record, RANDOM_FACT) !== undefined;
-    return hasSearch ? { atLeast: { depth, [SHARE_PLAYED]: percentRun(record, RANDOM_FACT) } } : {};
+  if (!isEffectsTest(record)) {
+    const hasSearch = runs !== 0 && numberOf(record, RANDOM_SCHEDULES_FACT) !== undefined;
+    return hasSearch ? { atLeast: { depth, [PERCENT_RUN_AMOUNT]: percentRun(record, RANDOM_SCHEDULES_FACT) } } : {};
   }
-  if (!isSearchOfEffects(record)) return {};
+  if (!isEffectsSearch(record)) return {};
   /** The plan of an early release has no field `effort`, and its record does not say how much was planned. */
   const levels = Array.from({ length: effort === undefined ? 0 : depth }, (_, index) => index + 1);
   const shares = levels.map((level) => [
-    `${SHARE_PLAYED} at depth ${level}`,
-    percentRun(record, `${DEPTH_FACT} ${level}`),
+    `${PERCENT_RUN_AMOUNT} at depth ${level}`,
+    percentRun(record, `${DEPTH_FACT_PREFIX} ${level}`),
   ]);
   return { atLeast: { depth, ...Object.fromEntries(shares) } };
 }
@@ -83,7 +83,7 @@ function numberOf({ about }: RunRecord, name: string): number | undefined {
 
 /** A record has the planned number only if fewer have run. The share is rounded down, so that 100 means all. */
 function percentRun(record: RunRecord, fact: string): number {
-  const [played, planned] = [numberOf(record, fact), numberOf(record, `${fact}${PLANNED}`)];
+  const [played, planned] = [numberOf(record, fact), numberOf(record, `${fact}${PLANNED_FACT_SUFFIX}`)];
   if (played === undefined) return 0;
   return planned === undefined ? 100 : Math.floor((100 * played) / planned);
 }

@@ -53,13 +53,13 @@ export function acceptsVacuousChecks({ kind, effort, facts, atLeast }: Demands):
  * Matches, by their endings, the paths of a test's normal form that a policy may lack: one of 0.4.0 has no digest of a condition's dependencies,
  * and one of 0.8.0 has none of a ledger's script. The command that runs the script has its own path.
  */
-export const LATER_DIGESTS: RegExp = new RegExp(`(${IN_DEPTH}|${OR_ITS_SOURCE})(\\.|$)|${ITS_SCRIPT}$`);
+export const DIGESTS_OLD_POLICIES_LACK: RegExp = new RegExp(`(${IN_DEPTH}|${OR_ITS_SOURCE})(\\.|$)|${ITS_SCRIPT}$`);
 
 /**
  * The normal form of a test has a digest of each script that belongs to the test, under a path such as
  * `ledger.balance.run's script`. A policy of an earlier release may lack that digest.
  */
-export function scriptsLeftOpen(asked: Effort, done: Effort): readonly string[] {
+export function unpinnedScripts(asked: Effort, done: Effort): readonly string[] {
   const scriptsOf = ({ tests = [] }: Effort): readonly string[] =>
     tests.flatMap(Object.keys).filter((path) => path.endsWith(ITS_SCRIPT));
   const pinned = scriptsOf(asked);

@@ -26,12 +26,12 @@ import {
   effortOfScenarios,
   effortOfSearches,
   effortOfTrust,
-  isOfEffects,
-  isSearchOfEffects,
+  featureIf,
+  isEffectsSearch,
+  isEffectsTest,
   scenariosSchema,
-  withIf,
-  withLedgerAsSeen,
-  withPastOrdersAsSeen,
+  withObservedLedger,
+  withObservedPastOrders,
 } from './member-efforts.ts';
 
 export type PlanFieldTable = Readonly<Record<string, Treatment>>;
@@ -72,7 +72,7 @@ const list = z.array(z.unknown());
 const flag = z.boolean().default(false);
 /** The command has computed this part of the effort itself, for example from the limits in a user's file. */
 const EFFORT = compared(effortSchema, (effort, record) =>
-  withPastOrdersAsSeen(withLedgerAsSeen(effort, record), record),
+  withObservedPastOrders(withObservedLedger(effort, record), record),
 );
 /** The corpus is the list of schedules that once failed, and that each run replays first. */
 const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
@@ -112,22 +112,20 @@ const CONFORMANCE = {
   isDefault: AS_FACT,
   mostFailures: harmless('a search that ends early has played a smaller share of its schedules, which is compared'),
   depth: compared(z.number(), effortOfDepth),
-  samples: compared(z.number(), (count, record) =>
-    atLeast('samples at depth 3', isSearchOfEffects(record) ? count : 0),
-  ),
+  samples: compared(z.number(), (count, record) => atLeast('samples at depth 3', isEffectsSearch(record) ? count : 0)),
   /** Under `test effects`, `only` lists the saved failures to replay. Elsewhere it names cases, which are checks. */
-  only: compared(list, (saved, record) => atLeast('saved schedules', isOfEffects(record) ? saved.length : 0)),
+  only: compared(list, (saved, record) => atLeast('saved schedules', isEffectsTest(record) ? saved.length : 0)),
   corpus: CORPUS,
   probe: compared(z.string(), () => ({ with: ['--probe'] })),
   /** `test effects` leaves some schedules out, unless it has `--all`. */
-  isPruned: compared(z.boolean(), (isPruned, record) => withIf(!isPruned && isSearchOfEffects(record), '--all')),
+  isPruned: compared(z.boolean(), (isPruned, record) => featureIf(!isPruned && isEffectsSearch(record), '--all')),
   effort: EFFORT,
   powerLoss: IN_EFFORT,
   realTime: compared(flag, (isReal, record) =>
-    withIf(!isReal && isOfEffects(record), 'skipped time (see --real-time)'),
+    featureIf(!isReal && isEffectsTest(record), 'skipped time (see --real-time)'),
   ),
   /** `--contain` cuts the tested program off from the network. */
-  isContained: compared(flag, (isContained) => withIf(isContained, '--contain')),
+  isContained: compared(flag, (isContained) => featureIf(isContained, '--contain')),
   cases: AS_CHECKS,
   /** The effects file states nothing to check, so the checks of the run are not judged. */
   lacksCheck: AS_CHECKS,
@@ -154,8 +152,8 @@ const VERIFICATION = {
       runs: compared(z.number(), (runs) => atLeast(SEEDED_RUNS, runs)),
       participants: compared(z.number(), (count) => atLeast('participants', count)),
       closure: compared(closureSchema, effortOfClosure),
-      liveness: compared(flag, (isChecked) => withIf(isChecked, 'closure')),
-      deadlock: compared(flag, (isChecked) => withIf(isChecked, '--deadlock')),
+      liveness: compared(flag, (isChecked) => featureIf(isChecked, 'closure')),
+      deadlock: compared(flag, (isChecked) => featureIf(isChecked, '--deadlock')),
       order: REDUCTION,
       symmetry: REDUCTION,
       deadMessages: REDUCTION,
@@ -176,20 +174,20 @@ const COMPARISON = {
   children: AS_FACT,
   bounds: compared(boundsSchema.optional(), (bounds, record) =>
     bounds === undefined
-      ? withIf(comparesComposites(record), 'a search for each kind of fault (see --allow)')
+      ? featureIf(comparesComposites(record), 'a search for each kind of fault (see --allow)')
       : effortOfBounds(bounds),
   ),
   settings: compared(z.array(z.object({ bounds: boundsSchema })), effortOfSearches),
   /** Any other accepted rule is a check that is no longer required. */
   accepted: compared(z.array(z.string()).default([]), (accepted, record) =>
-    withIf(
+    featureIf(
       comparesComposites(record) && !accepted.includes(DISHONEST_COORDINATOR),
       'a dishonest coordinator (see --accept)',
     ),
   ),
   /** Below its default, the proofs of the two drafts are not compared. */
   mostStates: compared(z.number(), (states) => atLeast('--max-states', states)),
-  vectors: compared(flag, (areListed) => withIf(areListed, '--vectors')),
+  vectors: compared(flag, (areListed) => featureIf(areListed, '--vectors')),
   sink: { members: { target: AS_FACT, probe: CONFORMANCE.probe, effort: EFFORT } },
   warningRules: WARNING_RULES,
 };
@@ -203,13 +201,13 @@ const TRACE = {
   trust: compared(z.string().optional(), effortOfTrust),
   named: compared(z.array(z.string()), (ids) => ({ with: ids.map((id) => `--require ${id}`) })),
   rogueCoordinator: compared(flag, (isRogue) =>
-    withIf(!isRogue, 'the rules of an honest coordinator (see --rogue-coordinator)'),
+    featureIf(!isRogue, 'the rules of an honest coordinator (see --rogue-coordinator)'),
   ),
 };
 
 const BUILT_IN = harmless('no option changes it');
 
-export const PLAN_MEMBERS = {
+export const PLAN_FIELDS = {
   main: CAMPAIGN,
   campaign: CAMPAIGN,
   conformance: CONFORMANCE,
@@ -242,7 +240,7 @@ export const PLAN_MEMBERS = {
   command: {},
 } satisfies Record<RunHeader['kind'], PlanFieldTable>;
 
-export type PlanKind = keyof typeof PLAN_MEMBERS;
+export type PlanKind = keyof typeof PLAN_FIELDS;
 
 /** The names of the fields of `Plan` that `Table` lacks. */
 type Unclassified<Table, Plan> = Plan extends object
@@ -262,7 +260,7 @@ type Demand<Names> = [Names] extends [never]
 
 /** `Plan`, if all its fields are classified. Unlike the compiler's check of excess properties, this sees through a spread. */
 export type Classified<Kind extends PlanKind, Plan> = Plan &
-  NoInfer<Demand<Unclassified<(typeof PLAN_MEMBERS)[Kind], Plan>>>;
+  NoInfer<Demand<Unclassified<(typeof PLAN_FIELDS)[Kind], Plan>>>;
 
 declare const CLASSIFIED: unique symbol;
 

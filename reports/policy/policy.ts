@@ -5,9 +5,9 @@
 
 import * as z from 'zod';
 import { effortSchema } from '../../properties/results/effort.ts';
-import { isAsked } from '../check.ts';
+import { isRequiredOrPreempted } from '../check.ts';
 import { isWarningCheck } from '../remarks.ts';
-import { KINDS, type Named, planKeyOf, type RunRecord } from '../run/index.ts';
+import { KINDS, planKeyOf, type RunFact, type RunRecord } from '../run/index.ts';
 import { hasAllCases, isShortRun, SHORT_RUN_FACT } from '../run/short-run.ts';
 import { commonEffort, effortOf } from './effort.ts';
 import { migratedEntry } from './migration.ts';
@@ -119,7 +119,8 @@ export function testsSameSubject(a: RunRecord, b: RunRecord): boolean {
   const { kind } = a.header;
   const identifying = factsOf(a).filter(({ name }) => POLICY_FACTS[kind].facts.test(name) && !SELF_REPORTED.test(name));
   /** A run may have two facts `draft` (see `draftFileOf`), and the other run needs only one of them. */
-  const isShared = ({ name }: Named) => identifying.some((fact) => fact.name === name && hasFact(b, name, fact.value));
+  const isShared = ({ name }: RunFact) =>
+    identifying.some((fact) => fact.name === name && hasFact(b, name, fact.value));
   return b.header.kind === kind && identifying.every(isShared);
 }
 
@@ -127,7 +128,7 @@ const hasFact = (record: RunRecord, name: string, value: string | number): boole
   factsOf(record).some((fact) => fact.name === name && hasValue(fact, String(value)));
 
 /** Only the default list has several scenarios, and a later release may add to the end of that list. */
-function hasValue({ name, value }: Named, asked: string): boolean {
+function hasValue({ name, value }: RunFact, asked: string): boolean {
   const asksForDefaultScenarios = name === 'scenarios' && asked.includes(', ');
   return String(value) === asked || (asksForDefaultScenarios && String(value).startsWith(`${asked}, `));
 }
@@ -136,7 +137,7 @@ function hasValue({ name, value }: Named, asked: string): boolean {
  * The facts by which an entry can select a run: those of the record, its place, and the defaults that a record leaves
  * out. A test that never ended has no facts yet, so its plan stands in for them.
  */
-export function factsOf({ header, about }: RunRecord): readonly Named[] {
+export function factsOf({ header, about }: RunRecord): readonly RunFact[] {
   const folder = { name: 'folder', value: folderOf(header) };
   if (header.kind !== 'conformance') return [...about, ...draftFileOf(header), folder];
   const planned = Object.entries(header.plan ?? {}).flatMap(([name, value]) =>
@@ -158,12 +159,12 @@ export function factsOf({ header, about }: RunRecord): readonly Named[] {
  * If a user's draft file changes no state machine, the fact `draft` names the built-in draft that the file extends.
  * A policy must ask for the file all the same, so the file becomes a second fact `draft`.
  */
-function draftFileOf({ plan }: RunRecord['header']): readonly Named[] {
+function draftFileOf({ plan }: RunRecord['header']): readonly RunFact[] {
   const { draftFile } = Object(plan);
   return typeof draftFile === 'string' ? [{ name: 'draft', value: draftFile }] : [];
 }
 
-const isRole = ({ name }: Named): boolean => name === 'role';
+const isRole = ({ name }: RunFact): boolean => name === 'role';
 
 /** Whether both runs test the same subject in the same folder and the same suite of a test file. */
 export const isOfSameSuite = (a: RunRecord, b: RunRecord): boolean =>
@@ -225,7 +226,7 @@ function withSuites(all: readonly DerivedEntry[]): readonly PolicyEntry[] {
 function mergedEntry(a: PolicyEntry, b: PolicyEntry): PolicyEntry {
   const atLeast = Object.entries(a.atLeast).flatMap(([name, value]) => {
     const other = b.atLeast[name];
-    return other === undefined ? [] : [[name, isLess(other, value) ? other : value]];
+    return other === undefined ? [] : [[name, isBelowMinimum(other, value) ? other : value]];
   });
   const checks = a.checks.filter((name) => b.checks.includes(name));
   const effort = commonEffort(a.effort ?? {}, b.effort ?? {});
@@ -252,7 +253,9 @@ function strictestEntryFor(run: RunRecord): PolicyEntry {
     facts: asObject([...identifying, ...(isShortRun(run) ? [SHORT_RUN_FACT] : [])]),
     atLeast: asObject(sizes),
     effort: effortOf(run),
-    checks: run.checks.filter((check) => isAsked(check) && !isWarningCheck(check)).map(({ name }) => name),
+    checks: run.checks
+      .filter((check) => isRequiredOrPreempted(check) && !isWarningCheck(check))
+      .map(({ name }) => name),
   };
 }
 
@@ -268,7 +271,7 @@ function entryNameOf({ header: { kind }, about }: RunRecord): string {
   return `${kind} of ${subject}${role === undefined || subject === `the ${role}` ? '' : ` (${role})`}`;
 }
 
-const asObject = (facts: readonly Named[]): Record<string, string | number> =>
+const asObject = (facts: readonly RunFact[]): Record<string, string | number> =>
   Object.fromEntries(facts.map(({ name, value }) => [name, value]));
 
 /** The run of a user's model states the bound on a fault as `at most 2`. This returns the number alone. */
@@ -281,7 +284,7 @@ const VERSION = /^\d+(\.\d+)*$/;
  * number is a version with one part. `no` is the lowest bound on a fault, and `all` is the highest. Any other word must
  * be equal.
  */
-export function isLess(value: string | number, least: string | number): boolean {
+export function isBelowMinimum(value: string | number, least: string | number): boolean {
   const [actual, required] = [boundText(value), boundText(least)];
   if (required === 'no' || actual === 'all') return false;
   if (!VERSION.test(actual) || !VERSION.test(required)) return actual !== required;

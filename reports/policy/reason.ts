@@ -2,7 +2,7 @@
  * Declares the decision of the CI gate. Each `GateReason` is one row of the table that `finality gate` prints, and the worst answer among them is
  * the decision.
  */
-export interface Reason {
+export interface GateReason {
   /** The name of a policy entry, or `baseline`. */
   readonly about: string;
   /** The run that the reason is about; null if there is none. */
@@ -15,8 +15,8 @@ export interface Reason {
 }
 
 export interface Decision {
-  readonly answer: Reason['answer'];
-  readonly reasons: readonly Reason[];
+  readonly answer: GateReason['answer'];
+  readonly reasons: readonly GateReason[];
 }
 
-export const isObjection = ({ answer }: Reason): boolean => answer !== 'yes';
+export const isObjection = ({ answer }: GateReason): boolean => answer !== 'yes';

@@ -3,21 +3,21 @@
  * run's record in place of today's. Such a command leaves a record of the kind `command` with three facts: `command` is its name, `makes` the
  * kind of run that it would have made, and `subject` what it was to test.
  */
-import { isSameJob, type Job, type NamedRecord, type RunRecord } from '../run/index.ts';
+import { isSameJob, type Job, type RecordWithPath, type RunRecord } from '../run/index.ts';
 import type { PolicyEntry } from './policy.ts';
-import type { Reason } from './reason.ts';
+import type { GateReason } from './reason.ts';
 
-export const isCommand = ({ record }: NamedRecord): boolean => record.header.kind === 'command';
+export const isRefusedCommand = ({ record }: RecordWithPath): boolean => record.header.kind === 'command';
 
 /** Objects only to a command of this job whose run the policy (`evidence`) asks for, or for which an older record was given. */
 export function refusedCommands(
-  given: readonly NamedRecord[],
+  given: readonly RecordWithPath[],
   evidence: readonly PolicyEntry[],
   job: Job | null,
-): readonly Reason[] {
-  const runs = given.filter((run) => !isCommand(run)).map(({ record }) => record);
+): readonly GateReason[] {
+  const runs = given.filter((run) => !isRefusedCommand(run)).map(({ record }) => record);
   return given
-    .filter((each) => isCommand(each) && (job === null || isSameJob(each.record.header.job, job)))
+    .filter((each) => isRefusedCommand(each) && (job === null || isSameJob(each.record.header.job, job)))
     .flatMap(({ path, record }) => {
       const [command = '', makes = '', subject = ''] = ['command', 'makes', 'subject'].map((name) =>
         factOf(record, name),

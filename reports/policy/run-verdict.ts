@@ -4,28 +4,33 @@
  */
 
 import { isAcceptedBy, isIdOfWarning, isWarning } from '../../properties/results/remarks/index.ts';
-import { counted } from '../characters.ts';
+import { countWithNoun } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
-import { shownNameOf } from '../comparison-checks.ts';
-import { repeatedFailures } from '../explanation/causes.ts';
+import { displayNameOfCheck } from '../comparison-checks.ts';
+import { duplicateFailures } from '../explanation/causes.ts';
 import { warningCount } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
-import { checksOfRun, type NamedRecord, type RunRecord } from '../run/index.ts';
-import { type Accepted, type Baseline, isEntryForCheck, isExpired } from './baseline.ts';
+import { checksOfRun, type RecordWithPath, type RunRecord } from '../run/index.ts';
+import { type Baseline, type BaselineEntry, isEntryForCheck, isExpired } from './baseline.ts';
 import { effortOf } from './effort.ts';
-import { type Excuses, isViolated } from './gate.ts';
+import { type DatedBaseline, isViolated } from './gate.ts';
 import { excuseFor, unknownBugs } from './known-bugs.ts';
 import { placeText } from './place.ts';
 import type { PolicyEntry } from './policy.ts';
-import type { Reason } from './reason.ts';
+import type { GateReason } from './reason.ts';
 import { shortfalls } from './shortfalls.ts';
-import { caveatsOf, type GivenRun } from './standing.ts';
+import { caveatsOf, type InspectedRun } from './standing.ts';
 
 /** Returns every objection to the run, or a single yes if there is none. */
-export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuses): readonly Reason[] {
+export function reasonsForRun(entry: PolicyEntry, run: InspectedRun, excuses: DatedBaseline): readonly GateReason[] {
   const { path, record } = run;
-  const reason = (answer: Reason['answer'], why: string): Reason => ({ about: entry.name, run: path, answer, why });
+  const reason = (answer: GateReason['answer'], why: string): GateReason => ({
+    about: entry.name,
+    run: path,
+    answer,
+    why,
+  });
   if (record.end === null) {
     const why = `${path} has no end: it was killed or interrupted, or is still going on; --resume goes on with it. A suite in a test runner must run all its tests`;
     return [reason('missing', why)];
@@ -35,8 +40,8 @@ export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuse
     .map((check) => ({ check, excuse: excuseFor(excuses.baseline, check, record) }));
   const unexcused = required.filter(({ excuse }) => excuse === undefined).map(({ check }) => check);
   /** One bug of a program usually fails many checks. Only one of those checks gets a row in the gate's table. */
-  const repeated = repeatedFailures(record.header.kind === 'conformance' ? unexcused : []);
-  const objectionsToChecks = required.flatMap(({ check, excuse }): readonly Reason[] => {
+  const repeated = duplicateFailures(record.header.kind === 'conformance' ? unexcused : []);
+  const objectionsToChecks = required.flatMap(({ check, excuse }): readonly GateReason[] => {
     const objection = objectionToCheck(check, excuse, excuses);
     if (objection === undefined) return [];
     const row = reason(objection.answer, objection.why);
@@ -51,7 +56,7 @@ export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuse
   ];
   if (objections.length > 0) return objections;
   const excused = required.filter(({ check, excuse }) => isViolated(check) && excuse !== undefined).length;
-  const held = `${counted(required.length - excused, 'required check')} held`;
+  const held = `${countWithNoun(required.length - excused, 'required check')} held`;
   const summary = excused === 0 ? held : `${held}, ${excused} accepted by the baseline`;
   return [reason('yes', [summary, warningCount(remarksOfRun(record)) ?? [], caveatsOf(run)].flat().join('; '))];
 }
@@ -70,11 +75,11 @@ function gapsThatAreWarnings(record: RunRecord): readonly string[] {
 /** The baseline excuses only violations, so a check without a verdict is always missing evidence. */
 function objectionToCheck(
   check: Check,
-  excuse: Accepted | undefined,
-  { baseline, today }: Excuses,
-): Pick<Reason, 'answer' | 'why'> | undefined {
+  excuse: BaselineEntry | undefined,
+  { baseline, today }: DatedBaseline,
+): Pick<GateReason, 'answer' | 'why'> | undefined {
   const { verdict, why } = check;
-  const name = shownNameOf(check);
+  const name = displayNameOfCheck(check);
   if (verdict === 'held') return undefined;
   if (verdict !== 'violated') return { answer: 'missing', why: `${name} was ${verdict}: ${why}` };
   if (excuse === undefined)
@@ -102,7 +107,7 @@ function signsOfEditing({ checks, end }: RunRecord): readonly string[] {
 }
 
 /** An entry that the run satisfies, so that `reasonsForRun` asks only whether the run has passed. */
-export function entryWithoutDemands(run: NamedRecord, name = nameOutsidePolicy(run)): PolicyEntry {
+export function entryWithoutDemands(run: RecordWithPath, name = labelOfUnrequestedRun(run)): PolicyEntry {
   const { acceptedWarnings } = effortOf(run.record);
   return {
     name,
@@ -115,5 +120,5 @@ export function entryWithoutDemands(run: NamedRecord, name = nameOutsidePolicy(r
   };
 }
 
-export const nameOutsidePolicy = ({ record: { header } }: NamedRecord): string =>
+export const labelOfUnrequestedRun = ({ record: { header } }: RecordWithPath): string =>
   `${header.kind}${header.folder === undefined ? '' : ` in ${header.folder}`}, not in the policy`;

@@ -3,24 +3,29 @@
  * passed is another question, which `run-verdict.ts` answers.
  */
 
-import { misspeltName, nearestText } from '../../properties/results/unknown-name.ts';
-import { counted } from '../characters.ts';
-import { isAsked } from '../check.ts';
-import { RANDOM_FACT } from '../run/about.ts';
-import type { NamedRecord, RunRecord } from '../run/index.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../../properties/results/unknown-name.ts';
+import { countWithNoun } from '../characters.ts';
+import { isRequiredOrPreempted } from '../check.ts';
+import { RANDOM_SCHEDULES_FACT } from '../run/about.ts';
+import type { RecordWithPath, RunRecord } from '../run/index.ts';
 import { effortOf, weaknesses } from './effort.ts';
 import { isShard, isViolated } from './gate.ts';
 import { acceptsVacuousChecks } from './migration.ts';
-import { boundText, isLess, type PolicyEntry } from './policy.ts';
-import type { Reason } from './reason.ts';
+import { boundText, isBelowMinimum, type PolicyEntry } from './policy.ts';
+import type { GateReason } from './reason.ts';
 import { objectionsToTest } from './test-changes.ts';
 
 /** The objections to the size of a run: a fact that is too low, a weaker effort, a changed test, or a dropped check. */
-export function shortfalls(entry: PolicyEntry, { path, record }: NamedRecord): readonly Reason[] {
+export function shortfalls(entry: PolicyEntry, { path, record }: RecordWithPath): readonly GateReason[] {
   /** A shard holds only the violations that it has found. `checksOfRun` gives it a check that says it is a shard. */
   if (isShard(record)) return [];
   const { atLeast, effort = {} } = entry;
-  const reason = (answer: Reason['answer'], why: string): Reason => ({ about: entry.name, run: path, answer, why });
+  const reason = (answer: GateReason['answer'], why: string): GateReason => ({
+    about: entry.name,
+    run: path,
+    answer,
+    why,
+  });
   const lowFacts = Object.entries(atLeast).flatMap(([name, least]) => objectionToFact(record, name, least) ?? []);
   return [
     ...lowFacts.map(({ answer, why }) => reason(answer, why)),
@@ -37,7 +42,7 @@ function objectionToFact(
   record: RunRecord,
   name: string,
   least: string | number,
-): Pick<Reason, 'answer' | 'why'> | undefined {
+): Pick<GateReason, 'answer' | 'why'> | undefined {
   const value = record.about.find((fact) => fact.name === name)?.value;
   if (value === undefined && name.startsWith(FAULT_BOUND)) {
     const fault = name.slice(FAULT_BOUND.length);
@@ -45,10 +50,10 @@ function objectionToFact(
   }
   if (value === undefined) {
     const names = record.about.map((fact) => fact.name);
-    return { answer: 'missing', why: `it does not say its ${name} (${nearestText(name, names)})` };
+    return { answer: 'missing', why: `it does not say its ${name} (${nearestNameAdvice(name, names)})` };
   }
-  if (name === RANDOM_FACT && hasEndedAtFailures(record, least)) return undefined;
-  if (!isLess(value, least)) return undefined;
+  if (name === RANDOM_SCHEDULES_FACT && hasEndedAtFailures(record, least)) return undefined;
+  if (!isBelowMinimum(value, least)) return undefined;
   return { answer: 'no', why: `${name} is ${boundText(value)}, and must be at least ${boundText(least)}` };
 }
 
@@ -59,19 +64,19 @@ function objectionToFact(
 function hasEndedAtFailures({ header, checks }: RunRecord, leastRuns: string | number): boolean {
   const { runs: plannedRuns } = Object(header.plan);
   const hasSearchFailed = checks.some((check) => check.suite === 'schedules' && isViolated(check));
-  return hasSearchFailed && (plannedRuns === null || !isLess(plannedRuns, leastRuns));
+  return hasSearchFailed && (plannedRuns === null || !isBelowMinimum(plannedRuns, leastRuns));
 }
 
 /** Returns one sentence about all checks that the entry lists and the run does not require, if there are any. */
 function droppedChecks(entry: PolicyEntry, { checks }: RunRecord): readonly string[] {
-  const required = new Set(checks.filter(isAsked).map(({ name }) => name));
+  const required = new Set(checks.filter(isRequiredOrPreempted).map(({ name }) => name));
   const tolerated = acceptsVacuousChecks(entry) ? checks.filter(({ verdict }) => verdict === 'not exercised') : [];
   const dropped = entry.checks.filter((name) => !required.has(name) && !tolerated.some((check) => check.name === name));
   if (dropped.length === 0) return [];
   const unlisted = [...required].filter((name) => !entry.checks.includes(name));
   const names = dropped.map((name) => {
-    const meant = misspeltName(name, unlisted);
+    const meant = intendedNameIfTypo(name, unlisted);
     return meant === undefined ? name : `${name} (the nearest known name is "${meant}")`;
   });
-  return [`${counted(dropped.length, 'check')} no longer required: ${names.join(', ')}`];
+  return [`${countWithNoun(dropped.length, 'check')} no longer required: ${names.join(', ')}`];
 }

@@ -3,19 +3,19 @@
  * the excused check passes or is gone. It only warns if the check may belong to another job. The *place* of a run is its folder and its suite.
  */
 
-import { nearestText } from '../../properties/results/unknown-name.ts';
+import { nearestNameAdvice } from '../../properties/results/unknown-name.ts';
 import type { Check } from '../check.ts';
 import {
-  type Accepted,
+  type BaselineEntry,
   isEntryForCheck,
   isExpired,
   placedChecksOf,
   placesExcusedBy,
   showsWhatHolds,
 } from './baseline.ts';
-import type { Gate } from './gate.ts';
+import type { GateInput } from './gate.ts';
 import { isForPlace, placeOf, placeText, type RunLocation } from './place.ts';
-import type { Reason } from './reason.ts';
+import type { GateReason } from './reason.ts';
 
 /** A check, with the path of its record and the place of its run. */
 interface CheckOfRun {
@@ -24,16 +24,16 @@ interface CheckOfRun {
   readonly place: RunLocation;
 }
 
-const staleExcuse = (run: string | null, why: string): Reason => ({ about: 'baseline', run, answer: 'no', why });
+const staleExcuse = (run: string | null, why: string): GateReason => ({ about: 'baseline', run, answer: 'no', why });
 /** A warning is a yes, so that it is shown and does not fail the gate. */
-const baselineWarning = (why: string): Reason => ({ about: 'baseline', run: null, answer: 'yes', why });
+const baselineWarning = (why: string): GateReason => ({ about: 'baseline', run: null, answer: 'yes', why });
 
-export function reasonsForStaleExcuses({ counting, baseline, today }: Gate): readonly Reason[] {
+export function reasonsForStaleExcuses({ validRuns: counting, baseline, today }: GateInput): readonly GateReason[] {
   const wholeRuns = counting.filter(({ record }) => showsWhatHolds(record));
   const allChecks = wholeRuns.flatMap(({ path, record }) =>
     record.checks.map((check): CheckOfRun => ({ check, path, place: placeOf(record.header) })),
   );
-  return baseline.accepted.flatMap((excuse): readonly Reason[] => {
+  return baseline.accepted.flatMap((excuse): readonly GateReason[] => {
     const excused = allChecks.filter(({ check, place }) => isForPlace(excuse, place) && isEntryForCheck(excuse, check));
     const [first] = excused;
     if (first === undefined) return reasonsForUnusedExcuse(excuse, allChecks, today);
@@ -49,7 +49,11 @@ export function reasonsForStaleExcuses({ counting, baseline, today }: Gate): rea
  * No run has the check of this excuse. If the same suite of the same subject has run, the check is gone or misspelt.
  * Otherwise another job may run the check, so the gate only warns until the excuse expires.
  */
-function reasonsForUnusedExcuse(excuse: Accepted, allChecks: readonly CheckOfRun[], today: string): readonly Reason[] {
+function reasonsForUnusedExcuse(
+  excuse: BaselineEntry,
+  allChecks: readonly CheckOfRun[],
+  today: string,
+): readonly GateReason[] {
   const { check: name, suite, subject, expires, owner } = excuse;
   const inFolder = allChecks.filter(({ place }) => isForPlace({ folder: excuse.folder }, place));
   const inPlace = inFolder.filter(({ place }) => isForPlace(excuse, place));
@@ -57,17 +61,19 @@ function reasonsForUnusedExcuse(excuse: Accepted, allChecks: readonly CheckOfRun
   const [sibling] = siblings;
   if (sibling !== undefined) {
     const names = siblings.map(({ check }) => check.name);
-    return [staleExcuse(sibling.path, `${name} is accepted, and no such check is there (${nearestText(name, names)})`)];
+    return [
+      staleExcuse(sibling.path, `${name} is accepted, and no such check is there (${nearestNameAdvice(name, names)})`),
+    ];
   }
   if (isExpired(excuse, today))
     return [staleExcuse(null, `${name} of ${subject} was accepted only until ${expires} (${owner})`)];
   if (allChecks.length === 0) return [];
   if (inFolder.length === 0) {
-    const nearest = nearestText(excuse.folder ?? '', new Set(allChecks.map(({ place }) => place.folder)));
+    const nearest = nearestNameAdvice(excuse.folder ?? '', new Set(allChecks.map(({ place }) => place.folder)));
     return [baselineWarning(`${name} excuses nothing: no run is of the folder ${excuse.folder} (${nearest})`)];
   }
   if (inPlace.length === 0) {
-    const nearest = nearestText(
+    const nearest = nearestNameAdvice(
       excuse.testSuite ?? '',
       new Set(inFolder.flatMap(({ place }) => place.testSuite ?? [])),
     );
@@ -75,14 +81,14 @@ function reasonsForUnusedExcuse(excuse: Accepted, allChecks: readonly CheckOfRun
   }
   const place = `${suite} of ${subject}`;
   const places = new Set(inPlace.map(({ check }) => `${check.suite} of ${check.subject}`));
-  return [baselineWarning(`${name} excuses nothing: no run has ${place} (${nearestText(place, places)})`)];
+  return [baselineWarning(`${name} excuses nothing: no run has ${place} (${nearestNameAdvice(place, places)})`)];
 }
 
 /** An excuse that names no folder or no suite may have been written for one service, and hide the same new failure of another. */
-export function warningsOfSharedExcuses({ baseline, counting }: Gate): readonly Reason[] {
+export function warningsOfSharedExcuses({ baseline, validRuns: counting }: GateInput): readonly GateReason[] {
   if (baseline.accepted.length === 0) return [];
   const checks = placedChecksOf(counting.map(({ record }) => record));
-  return baseline.accepted.flatMap((excuse): readonly Reason[] => {
+  return baseline.accepted.flatMap((excuse): readonly GateReason[] => {
     const places = placesExcusedBy(excuse, baseline, checks);
     if (places.length < 2) return [];
     const folders = new Set(places.map(({ folder }) => folder));

@@ -4,7 +4,7 @@
  * there now.
  */
 import * as z from 'zod';
-import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts';
+import { isSameJob, type Job, jobText, type RecordWithPath } from '../run/index.ts';
 
 /** What git says about the repository of a run. */
 interface InRepository {
@@ -19,7 +19,7 @@ interface InRepository {
 }
 
 /** What has changed since a run. */
-export interface Since {
+export interface ChangesSinceRun {
   /** The named files of the run that have other content now. */
   readonly changed: readonly string[];
   /** This is absent if the run or the gate had no git. */
@@ -42,8 +42,8 @@ export interface OtherFiles {
 }
 
 /** A record that was given to the gate, with all that the gate has found out about it. */
-export type GivenRun = NamedRecord &
-  Since & {
+export type InspectedRun = RecordWithPath &
+  ChangesSinceRun & {
     readonly otherFiles?: OtherFiles;
     readonly gateRelease?: string;
     /** Git refuses the gate's checkout, because it has another owner. */
@@ -75,7 +75,7 @@ function haveChanged(files: readonly string[]): string {
 }
 
 /** `job` is the CI job of the gate. Outside of CI it is null, and the gate accepts the records of every job. */
-export function standingOf(run: GivenRun, job: Job | null): RunStanding {
+export function standingOf(run: InspectedRun, job: Job | null): RunStanding {
   const isOfThisJob = job !== null && isSameJob(run.record.header.job, job);
   return (
     ifOutdated(run, { isOfThisJob }) ??
@@ -86,7 +86,7 @@ export function standingOf(run: GivenRun, job: Job | null): RunStanding {
   );
 }
 
-function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): RunStanding | undefined {
+function ifOutdated(run: InspectedRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): RunStanding | undefined {
   const { path, repository, unfetchedSubmodule } = run;
   if (unfetchedSubmodule !== undefined) {
     const why = `${path} names files of the submodule ${unfetchedSubmodule}, which is not fetched here: run "git submodule update --init --recursive" before the gate`;
@@ -102,7 +102,7 @@ function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: bool
   return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
 }
 
-function ifOfOtherRelease({ path, otherRelease, gateRelease }: GivenRun): RunStanding | undefined {
+function ifOfOtherRelease({ path, otherRelease, gateRelease }: InspectedRun): RunStanding | undefined {
   if (otherRelease === undefined) return undefined;
   const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${gateRelease ?? 'release'}: test and gate with the same release`;
   return { kind: 'other release', why };
@@ -110,14 +110,14 @@ function ifOfOtherRelease({ path, otherRelease, gateRelease }: GivenRun): RunSta
 
 const firstLookSchema = z.object({ warningRules: z.object({ fails: z.literal(false) }) });
 
-function ifFirstLook({ path, record }: GivenRun): RunStanding | undefined {
+function ifFirstLook({ path, record }: InspectedRun): RunStanding | undefined {
   if (!firstLookSchema.safeParse(record.header.plan).success) return undefined;
   const why = `${path} ran with failOnWarnings: false or --no-fail-on-warnings. Run it without, and accept each warning that you mean by its id`;
   return { kind: 'first look', why };
 }
 
 /** The run of another job counts only if git shows that it has tested the present code. */
-function ifForeign(run: GivenRun, job: Job): RunStanding | undefined {
+function ifForeign(run: InspectedRun, job: Job): RunStanding | undefined {
   const { path, record, repository } = run;
   const isOfKnownCode = record.header.build !== 'unknown' && repository?.namesTrackedFile === true;
   if (isOfKnownCode) return undefined;
@@ -133,7 +133,10 @@ function ifForeign(run: GivenRun, job: Job): RunStanding | undefined {
  * `header.build` is `files` if the named files identify the tested program, `unknown` for a program such as a URL, and
  * `changed` if the named files changed during the run. An unknown program is trusted only within the gate's own job.
  */
-function ifUnidentified(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): RunStanding | undefined {
+function ifUnidentified(
+  run: InspectedRun,
+  { isOfThisJob }: { readonly isOfThisJob: boolean },
+): RunStanding | undefined {
   const { path } = run;
   const { kind, build, plan } = run.record.header;
   const { role, only: savedFailures } = Object(plan);
@@ -151,7 +154,7 @@ function ifUnidentified(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: 
 }
 
 /** The gate knows whether git refuses its own checkout, but can only guess why another job had no git. */
-function ownerAdvice({ isRefusedByGit }: GivenRun): string {
+function ownerAdvice({ isRefusedByGit }: InspectedRun): string {
   const remedy = "add the checkout to git's setting safe.directory";
   return isRefusedByGit === true
     ? `Git refuses this checkout, because it has another owner: ${remedy}`
@@ -159,7 +162,7 @@ function ownerAdvice({ isRefusedByGit }: GivenRun): string {
 }
 
 /** The changes that the gate could not rule out, or has tolerated. They are printed beside a yes for the run. */
-export function caveatsOf(run: GivenRun): readonly string[] {
+export function caveatsOf(run: InspectedRun): readonly string[] {
   const { absent } = run;
   return [
     ...(absent.length === 0 ? [] : [`not here to be compared: ${absent.join(', ')}`]),
@@ -167,7 +170,7 @@ export function caveatsOf(run: GivenRun): readonly string[] {
   ];
 }
 
-function caveatsOfRepository(run: GivenRun): readonly string[] {
+function caveatsOfRepository(run: InspectedRun): readonly string[] {
   const { repository, isRefusedByGit } = run;
   if (repository !== undefined)
     return repository.changed.length === 0 ? [] : [`${haveChanged(repository.changed)}, in this job`];

@@ -9,7 +9,7 @@
  * two may be right for three.
  */
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
-import { LATER_DIGESTS } from './migration.ts';
+import { DIGESTS_OLD_POLICIES_LACK } from './migration.ts';
 
 /** The value at a path is undefined if the test lacks the path. */
 type Value = TestForm[string] | undefined;
@@ -41,7 +41,7 @@ const HARMLESS_EDITS: readonly (readonly [paths: RegExp, isHarmless: Edit])[] = 
   [pathsLike('failOnWarnings', 'acceptWarnings'), () => true],
   /** `within` is a condition that keeps states out of the search. */
   [pathsLike(`within${DIGEST_OF_DEPENDENCIES}?`), isRemoved],
-  [LATER_DIGESTS, isAdded],
+  [DIGESTS_OLD_POLICIES_LACK, isAdded],
 ];
 
 /**

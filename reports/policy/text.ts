@@ -2,21 +2,21 @@
  * Prints the decision of `finality gate`, as JSON or as a table of reasons with the objections first. A reason with `repeatedCheck` only shows
  * a bug again, so the table names it in one line at the end.
  */
-import { oneLine } from '../characters.ts';
-import type { Paint } from '../paint.ts';
+import { sanitizedLine } from '../characters.ts';
+import type { TextColours } from '../colours.ts';
 import { type Cell, table } from '../table.ts';
-import type { Decision, Reason } from './reason.ts';
+import type { Decision, GateReason } from './reason.ts';
 
-const ORDER: readonly Reason['answer'][] = ['no', 'missing', 'yes'];
+const ORDER: readonly GateReason['answer'][] = ['no', 'missing', 'yes'];
 /** The most rows of the table, and below it the most names of repeated checks. */
 const SHOWN = 60;
 const NAMED = 12;
 
 /** Whether the longer reason says all that the shorter one says, and adds a sentence. */
-const continues = (longer: Reason, shorter: Reason): boolean =>
+const continues = (longer: GateReason, shorter: GateReason): boolean =>
   longer.answer === shorter.answer && longer.about === shorter.about && longer.why.startsWith(`${shorter.why}. `);
 
-export function decisionText({ answer, reasons }: Decision, colours: Paint): string {
+export function decisionText({ answer, reasons }: Decision, colours: TextColours): string {
   const colourByVerdict = { yes: colours.green, no: colours.red, missing: colours.yellow } as const;
   const withOwnRow = reasons.filter(
     (reason) => reason.repeatedCheck === undefined && !reasons.some((other) => continues(other, reason)),
@@ -38,7 +38,7 @@ export function decisionText({ answer, reasons }: Decision, colours: Paint): str
 
 function repeatedText(checks: readonly string[]): string {
   const more = checks.length > NAMED ? ` and ${checks.length - NAMED} more; --json has all of them` : '';
-  return oneLine(`For the same causes these fail too: ${checks.slice(0, NAMED).join(', ')}${more}`);
+  return sanitizedLine(`For the same causes these fail too: ${checks.slice(0, NAMED).join(', ')}${more}`);
 }
 
 const SENTENCES: Readonly<Record<Decision['answer'], string>> = {
@@ -49,6 +49,11 @@ const SENTENCES: Readonly<Record<Decision['answer'], string>> = {
 
 /** Ends with a line break. */
 export function decisionJson({ answer, reasons }: Decision): string {
-  const ordered = reasons.map(({ about, run, answer: each, why }) => ({ about, run, answer: each, why: oneLine(why) }));
+  const ordered = reasons.map(({ about, run, answer: each, why }) => ({
+    about,
+    run,
+    answer: each,
+    why: sanitizedLine(why),
+  }));
   return `${JSON.stringify({ format: 'composite-finality/decision', version: 1, answer, reasons: ordered }, null, 2)}\n`;
 }

@@ -13,26 +13,26 @@ import { proofCaveat } from '../proof-checks.ts';
 import type { Report } from '../report.ts';
 import { comparisonFacts } from './comparison-facts.ts';
 import { warningsWithoutIds } from './migrations/unnamed-warnings.ts';
-import type { Named, RunRecord } from './record.ts';
+import type { RunFact, RunRecord } from './record.ts';
 import { SHORT_RUN_FACT } from './short-run.ts';
 
-const named = (name: string, value: string | number): Named => ({ name, value });
+const named = (name: string, value: string | number): RunFact => ({ name, value });
 
-export const RANDOM_FACT = 'random schedules';
-export const DEPTH_FACT = 'schedules of depth';
+export const RANDOM_SCHEDULES_FACT = 'random schedules';
+export const DEPTH_FACT_PREFIX = 'schedules of depth';
 /** Ends the name of a second fact, which a run has only if it has run fewer schedules than it had planned. */
-export const PLANNED = ', planned';
+export const PLANNED_FACT_SUFFIX = ', planned';
 
-const countFacts = (name: string, done: number, planned = done): readonly Named[] => [
+const countFacts = (name: string, done: number, planned = done): readonly RunFact[] => [
   named(name, done),
-  ...(planned > done ? [named(`${name}${PLANNED}`, planned)] : []),
+  ...(planned > done ? [named(`${name}${PLANNED_FACT_SUFFIX}`, planned)] : []),
 ];
 
-const warningFacts = (warnings: readonly string[]): readonly Named[] =>
+const warningFacts = (warnings: readonly string[]): readonly RunFact[] =>
   warnings.map((warning, index) => named(`warning ${index + 1}`, warning));
 
 /** Returns the facts of a comparison with a user's model: the coverage of `test party`, or the lines that `check --system` has read. */
-function partyFacts({ party }: ConformanceResult): readonly Named[] {
+function partyFacts({ party }: ConformanceResult): readonly RunFact[] {
   if (party?.search === undefined) return party?.lines === undefined ? [] : [named('lines', party.lines)];
   const { isExhaustive, seed, bounds = [], ...shares } = party.search;
   return [
@@ -46,7 +46,7 @@ function partyFacts({ party }: ConformanceResult): readonly Named[] {
 
 export const remarksOfRun = (run: RunRecord): readonly Remark[] => run.end?.remarks ?? warningsWithoutIds(run);
 
-export function factsOfReport(report: Report): readonly Named[] {
+export function factsOfReport(report: Report): readonly RunFact[] {
   switch (report.kind) {
     case 'main':
       return factsOfReport({ kind: 'campaign', result: report.result.campaign });
@@ -129,10 +129,10 @@ export function factsOfReport(report: Report): readonly Named[] {
         named('cases judged', judged),
         ...(random === null
           ? []
-          : [named('seed', random.seed), ...countFacts(RANDOM_FACT, random.runs, random.planned)]),
+          : [named('seed', random.seed), ...countFacts(RANDOM_SCHEDULES_FACT, random.runs, random.planned)]),
         ...(report.result.search?.levels ?? [])
           .slice(1)
-          .flatMap(({ faults, ran, planned }) => countFacts(`${DEPTH_FACT} ${faults}`, ran, planned)),
+          .flatMap(({ faults, ran, planned }) => countFacts(`${DEPTH_FACT_PREFIX} ${faults}`, ran, planned)),
         ...partyFacts(report.result),
         ...warningFacts([
           ...oddities,

@@ -9,16 +9,16 @@
 
 import type { ComparisonResult, TransitionChange } from '../../properties/results/result.ts';
 import { truncated } from '../characters.ts';
-import { checkOfClaim } from '../comparison-checks.ts';
+import { checkNameOfClaim } from '../comparison-checks.ts';
 import {
   baselineNote,
   lostProofsText,
-  NO_COMMIT,
+  NO_COMMIT_NOTE,
   neverTakenText,
   PROOF_IS_LOST,
   repairsText,
 } from '../text/change-notes.ts';
-import type { Named } from './record.ts';
+import type { RunFact } from './record.ts';
 
 const TABLES = [
   'changed rule',
@@ -32,8 +32,8 @@ const TABLES = [
 type Table = (typeof TABLES)[number];
 
 /** The mark of a claim in a stored record. Reports show `ALSO_BROKEN_SHOWN_TEXT` in its place, since a *baseline* is a file of the CI gate. */
-export const IN_BASELINE = 'the baseline breaks it too';
-export const IN_FIRST_DRAFT = 'the first draft breaks it too';
+export const ALSO_BROKEN_STORED_TEXT = 'the baseline breaks it too';
+export const ALSO_BROKEN_SHOWN_TEXT = 'the first draft breaks it too';
 
 const SEPARATOR = ' ¦ ';
 const LONGEST_CELL = 2_000;
@@ -49,12 +49,12 @@ const TRANSITION_CELLS = [
   'formerActions',
 ] as const;
 
-const row = (name: Table, ...cells: readonly string[]): Named => ({
+const row = (name: Table, ...cells: readonly string[]): RunFact => ({
   name,
   value: cells.map((cell) => truncated(cell, LONGEST_CELL).replaceAll(SEPARATOR.trim(), '|')).join(SEPARATOR),
 });
 
-export function comparisonFacts(result: ComparisonResult): readonly Named[] {
+export function comparisonFacts(result: ComparisonResult): readonly RunFact[] {
   const { changedRules = [], transitions = [], claims = [], neverTaken = [], repairs, affectedClauses = [] } = result;
   const baseline = baselineNote(result);
   const lostProofs = lostProofsText(result);
@@ -66,13 +66,13 @@ export function comparisonFacts(result: ComparisonResult): readonly Named[] {
       const remarks = [
         ...(lostProof === undefined ? [] : [`${PROOF_IS_LOST}; ${lostProof}. No search has broken the claim`]),
         run === undefined ? detail : `found in the search "${detail}"`,
-        ...(inBaseline === true ? [IN_BASELINE] : []),
+        ...(inBaseline === true ? [ALSO_BROKEN_STORED_TEXT] : []),
         ...(verdict === 'broken' && excuse !== undefined ? [excuse] : []),
       ];
-      const checkWithShownRun = answer.isRunShown === true ? checkOfClaim(answer, result.drafts[0]) : '';
+      const checkWithShownRun = answer.isRunShown === true ? checkNameOfClaim(answer, result.drafts[0]) : '';
       return row('claim', claim, property, statement, verdict, remarks.join('; '), checkWithShownRun);
     }),
-    ...(result.preventsEveryCommit === true ? [row('note', 'No commit', NO_COMMIT)] : []),
+    ...(result.preventsEveryCommit === true ? [row('note', 'No commit', NO_COMMIT_NOTE)] : []),
     ...neverTaken.map((transition) => row('note', 'Not taken', neverTakenText(transition))),
     ...(repairs === undefined ? [] : [row('note', 'Repairs', repairsText(repairs))]),
     ...(lostProofs === undefined ? [] : [row('note', 'Proofs', lostProofs)]),
@@ -85,7 +85,7 @@ export function comparisonFacts(result: ComparisonResult): readonly Named[] {
 }
 
 /** The first note is the summary. A vector has its last two cells only if a sink was run. */
-function vectorFacts({ vectors, sink }: ComparisonResult): readonly Named[] {
+function vectorFacts({ vectors, sink }: ComparisonResult): readonly RunFact[] {
   if (vectors === undefined) return [];
   return [
     row('note on the vectors', '', vectors.summary),
@@ -98,13 +98,13 @@ function vectorFacts({ vectors, sink }: ComparisonResult): readonly Named[] {
   ];
 }
 
-export const isComparisonRow = ({ name }: Named): boolean => TABLES.some((table) => table === name);
+export const isComparisonRow = ({ name }: RunFact): boolean => TABLES.some((table) => table === name);
 
-export const rowsOf = (facts: readonly Named[], table: Table): readonly (readonly string[])[] =>
+export const tableRowsInFacts = (facts: readonly RunFact[], table: Table): readonly (readonly string[])[] =>
   facts.filter(({ name }) => name === table).map(({ value }) => String(value).split(SEPARATOR));
 
-export const transitionsIn = (facts: readonly Named[]): readonly TransitionChange[] =>
-  rowsOf(facts, 'changed transition').map(
+export const transitionsIn = (facts: readonly RunFact[]): readonly TransitionChange[] =>
+  tableRowsInFacts(facts, 'changed transition').map(
     (cells) =>
       Object.fromEntries(TRANSITION_CELLS.map((name, index) => [name, cells[index] ?? ''])) as TransitionChange,
   );

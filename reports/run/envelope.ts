@@ -3,7 +3,7 @@
  * equal runs have equal records. Nothing in it influences a verdict.
  */
 import * as z from 'zod';
-import type { RunEnvelope } from './record.ts';
+import type { RunTimings } from './record.ts';
 
 const ENVELOPE_FORMAT = 'composite-finality/envelope';
 
@@ -18,12 +18,12 @@ const envelopeSchema = z.object({
 });
 
 /** Ends with a line break. */
-export function envelopeJson({ startedAt, endedAt, host, runtime, durations }: RunEnvelope): string {
+export function envelopeJson({ startedAt, endedAt, host, runtime, durations }: RunTimings): string {
   return `${JSON.stringify({ format: ENVELOPE_FORMAT, version: 1, startedAt, endedAt, host, runtime, durations }, null, 1)}\n`;
 }
 
 /** Null if the value is not an envelope. */
-export function readEnvelope(value: unknown): RunEnvelope | null {
+export function readEnvelope(value: unknown): RunTimings | null {
   const result = envelopeSchema.safeParse(value);
   if (!result.success) return null;
   const { startedAt, endedAt, host, runtime, durations } = result.data;

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { testFormSchema } from '../../properties/results/test-form.ts';
-import { recordText as text } from '../check.ts';
+import { boundedString as text } from '../check.ts';
 import { BUILDS, MAX_CHANGES } from './identity.ts';
 import { EVENTS_FORMAT, EVENTS_VERSION } from './record.ts';
 

@@ -24,7 +24,7 @@ export const BUILDS = [
 export type Build = (typeof BUILDS)[number];
 
 /** The state of the repository when a run began. */
-export interface Code {
+export interface RepositoryState {
   /** Null before the first commit. */
   readonly commit: string | null;
   /** Of that commit. A shallow clone may have the same tree under another commit. */
@@ -40,7 +40,7 @@ export const OUTPUT = 'output';
 
 interface Origin {
   readonly job: Job | null;
-  readonly code?: Code | undefined;
+  readonly code?: RepositoryState | undefined;
 }
 
 /** Whether the work of both may add up to one run. The jobs of a pipeline may each have written files beside the same commit. */
@@ -49,7 +49,8 @@ export function isOfSameCode({ job, code }: Origin, { job: otherJob, code: other
   if (code.tree !== other.tree) return false;
   if (job !== null && job.pipeline === otherJob?.pipeline) return true;
   const outputs = [...code.changes, ...other.changes].flatMap(({ path, digest }) => (digest === OUTPUT ? [path] : []));
-  const sourcesOf = ({ changes }: Code) => JSON.stringify(changes.filter(({ path }) => !outputs.includes(path)));
+  const sourcesOf = ({ changes }: RepositoryState) =>
+    JSON.stringify(changes.filter(({ path }) => !outputs.includes(path)));
   return sourcesOf(code) === sourcesOf(other);
 }
 
@@ -59,7 +60,7 @@ export const isSameJob = (a: Job | null, b: Job | null): boolean => a?.pipeline 
  * A merge gets its own job if all shards come from its pipeline. Otherwise the foreign job is kept, so that it stays
  * visible.
  */
-export function jobOfParts(parts: readonly (Job | null)[], now: Job | null): Job | null {
+export function jobOfShards(parts: readonly (Job | null)[], now: Job | null): Job | null {
   const foreign = now === null ? undefined : parts.find((part) => part?.pipeline !== now.pipeline);
   return foreign === undefined ? now : foreign;
 }

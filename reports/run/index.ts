@@ -6,20 +6,20 @@
 export { CHANGES, type Difference, difference } from './difference.ts';
 export { envelopeJson, readEnvelope } from './envelope.ts';
 export { KINDS } from './header-schema.ts';
-export { type Build, isOfSameCode, isSameJob, type Job, jobOfParts, jobText } from './identity.ts';
+export { type Build, isOfSameCode, isSameJob, type Job, jobOfShards, jobText } from './identity.ts';
 export { headerLine, INTERRUPTED_LINE, planKeyOf, runLines, unitLine } from './lines.ts';
-export { joinShards, type NamedRecord } from './parts.ts';
+export { joinShards, type RecordWithPath } from './parts.ts';
 export { type ReadRun, RunReader } from './reader.ts';
 export {
-  type AskedFile,
   checksOfRun,
-  type Named,
-  type RunEnvelope,
+  type FileWithDigest,
+  type RecordWithTimings,
+  type RunFact,
   type RunHeader,
   type RunRecord,
+  type RunTimings,
   type RunUnit,
   type Shard,
-  type TimedRun,
 } from './record.ts';
 export { recordOf } from './record-of.ts';
-export { Chain } from './seal.ts';
+export { UnitDigestChain } from './seal.ts';

@@ -8,9 +8,9 @@
 
 import { remarkSchema } from '../../properties/results/remarks/index.ts';
 import { type Check, checkSchema } from '../check.ts';
-import { inOrder } from '../in-order.ts';
-import { EVENTS_FORMAT, EVENTS_VERSION, type Named, type RunHeader, type RunRecord, type RunUnit } from './record.ts';
-import { Chain, Seal } from './seal.ts';
+import { inSchemaOrder } from '../in-order.ts';
+import { EVENTS_FORMAT, EVENTS_VERSION, type RunFact, type RunHeader, type RunRecord, type RunUnit } from './record.ts';
+import { RecordDigest, UnitDigestChain } from './seal.ts';
 
 /** Returns the first line of a record, without its line break. `RunHeader` in `record.ts` explains the fields. */
 export function headerLine({
@@ -55,7 +55,7 @@ export function planKeyOf(header: RunHeader): string {
   });
 }
 
-export function unitLine({ key, value }: RunUnit, chain: Chain): string {
+export function unitLine({ key, value }: RunUnit, chain: UnitDigestChain): string {
   const unit = { event: 'unit', key, value };
   return JSON.stringify({ ...unit, digest: chain.next(JSON.stringify(unit)) });
 }
@@ -65,7 +65,7 @@ export const INTERRUPTED_LINE = JSON.stringify({ event: 'interrupted' });
 
 export function runLines({ header, units, about, checks, end }: RunRecord): readonly string[] {
   const first = headerLine(header);
-  const chain = new Chain(first);
+  const chain = new UnitDigestChain(first);
   const lines = [
     first,
     ...(end === null || header.shard !== null ? units.toSorted(byKey).map((unit) => unitLine(unit, chain)) : []),
@@ -74,16 +74,16 @@ export function runLines({ header, units, about, checks, end }: RunRecord): read
   ];
   if (end === null) return lines;
   const { conclusion, exitCode } = end;
-  const remarks = end.remarks?.map((each) => inOrder(remarkSchema, each));
+  const remarks = end.remarks?.map((each) => inSchemaOrder(remarkSchema, each));
   const last = { event: 'finished', conclusion, exitCode, checks: checks.length, remarks };
-  const seal = new Seal();
+  const seal = new RecordDigest();
   for (const line of [...lines, JSON.stringify(last)]) seal.add(line);
   return [...lines, JSON.stringify({ ...last, digest: seal.digest() })];
 }
 
 const byKey = (a: RunUnit, b: RunUnit): number => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
 
-const factLine = ({ name, value }: Named): string => JSON.stringify({ event: 'about', name, value });
+const factLine = ({ name, value }: RunFact): string => JSON.stringify({ event: 'about', name, value });
 
 const checkLine = (check: Check): string =>
-  JSON.stringify({ event: 'check', ...(inOrder(checkSchema, check) as Check) });
+  JSON.stringify({ event: 'check', ...(inSchemaOrder(checkSchema, check) as Check) });

@@ -11,17 +11,17 @@ import { planKeyOf, runLines } from './lines.ts';
 import { releaseOf } from './migrations/versions.ts';
 import type { RunHeader, RunRecord, RunUnit } from './record.ts';
 
-export interface NamedRecord {
+export interface RecordWithPath {
   readonly path: string;
   readonly record: RunRecord;
 }
 
-export type Joined =
+export type JoinedShards =
   /** `header` is that of the whole run. The units of work, such as cases or blocks of runs, are in the order of the shards. */
   | { readonly ok: true; readonly header: RunHeader; readonly units: readonly RunUnit[] }
   | { readonly ok: false; readonly problems: readonly (InputProblem & { readonly path: string })[] };
 
-export function joinShards(parts: readonly NamedRecord[]): Joined {
+export function joinShards(parts: readonly RecordWithPath[]): JoinedShards {
   const [first] = parts;
   if (first === undefined) return { ok: false, problems: [] };
   const whole = { ...first.record.header, shard: null };

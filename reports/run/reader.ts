@@ -10,18 +10,18 @@
 import * as z from 'zod';
 import type { InputProblem } from '../../model/input.ts';
 import { remarkSchema } from '../../properties/results/remarks/index.ts';
-import { type Check, CONCLUSIONS, checkSchema, recordText as text } from '../check.ts';
+import { type Check, CONCLUSIONS, checkSchema, boundedString as text } from '../check.ts';
 import { HEADER_SCHEMAS, hasUnitDigests, migratedUnit } from './migrations/versions.ts';
 import {
   EVENTS_FORMAT,
   EVENTS_VERSION,
-  type Named,
   type RunEnd,
+  type RunFact,
   type RunHeader,
   type RunRecord,
   type RunUnit,
 } from './record.ts';
-import { Chain, Seal } from './seal.ts';
+import { RecordDigest, UnitDigestChain } from './seal.ts';
 
 const lineSchema = z.discriminatedUnion('event', [
   z.strictObject({ event: z.literal('unit'), key: text, value: z.json(), digest: text.optional() }),
@@ -45,12 +45,12 @@ export class RunReader {
   private line = 0;
   private header: RunHeader | undefined;
   private readonly units = new Map<string, RunUnit>();
-  private readonly about: Named[] = [];
+  private readonly about: RunFact[] = [];
   private readonly checks: Check[] = [];
   private finish: RunEnd | null = null;
   private problem: InputProblem | undefined;
-  private readonly seal = new Seal();
-  private chain = new Chain('');
+  private readonly seal = new RecordDigest();
+  private chain = new UnitDigestChain('');
   private interrupted = false;
 
   /** Whether the last line says that a person stopped the run. */
@@ -65,7 +65,7 @@ export class RunReader {
     const line = JSON.stringify(value);
     if (this.header === undefined) {
       this.seal.add(line);
-      this.chain = new Chain(line);
+      this.chain = new UnitDigestChain(line);
       return this.readHeader(value);
     }
     if (this.finish !== null)

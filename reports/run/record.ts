@@ -8,14 +8,14 @@ import type { TestForm } from '../../properties/results/test-form.ts';
 import type { Check } from '../check.ts';
 import type { Conclusion } from '../checks.ts';
 import type { Report } from '../report.ts';
-import type { Build, Code, Job } from './identity.ts';
+import type { Build, Job, RepositoryState } from './identity.ts';
 import { migratedCheck } from './migrations/checks.ts';
 
 export const EVENTS_FORMAT = 'composite-finality/events';
 export const EVENTS_VERSION = 5;
 
 /** A named fact. The order of facts is part of the data. */
-export interface Named {
+export interface RunFact {
   readonly name: string;
   readonly value: string | number;
 }
@@ -27,7 +27,7 @@ export interface Shard {
 }
 
 /** A file that the run used, with its digest at that time. */
-export interface AskedFile {
+export interface FileWithDigest {
   /** Relative to the working directory of the run, if the file is below it. */
   readonly path: string;
   readonly digest: string;
@@ -47,7 +47,7 @@ export interface RunHeader {
   /**
    * All files that the command named and that can change: the tested program, a document, a trace, a scenario, a draft.
    */
-  readonly files: readonly AskedFile[];
+  readonly files: readonly FileWithDigest[];
   /** The files and folders of the tested program, as its command or `--sources` names them. A model has none. */
   readonly program?: readonly string[] | undefined;
   /** Whether `files` identify what was tested. They do not identify a service behind a URL, for example. */
@@ -56,7 +56,7 @@ export interface RunHeader {
    * The git commit at which the run began, and the uncommitted changes. This is absent without git, if the record is
    * not stored, and before version 5.
    */
-  readonly code?: Code | undefined;
+  readonly code?: RepositoryState | undefined;
   /** A CI gate was to follow, so a failure may not have ended its job. */
   readonly isGated?: true | undefined;
   /** Everything that the result depends on, as JSON: equal plans give equal results. */
@@ -90,7 +90,7 @@ export interface RunRecord {
   readonly header: RunHeader;
   readonly units: readonly RunUnit[];
   /** The facts of the run, such as its seed and its number of schedules, or the tested program and the suite. */
-  readonly about: readonly Named[];
+  readonly about: readonly RunFact[];
   readonly checks: readonly Check[];
   /** Null if the run was killed or is still going on. */
   readonly end: RunEnd | null;
@@ -100,7 +100,7 @@ export interface RunRecord {
  * What differs between equal runs: time, duration, machine. It is stored beside the record, so that equal runs have
  * equal bytes.
  */
-export interface RunEnvelope {
+export interface RunTimings {
   /** ms since 1970. */
   readonly startedAt: number;
   readonly endedAt: number;
@@ -111,14 +111,14 @@ export interface RunEnvelope {
   readonly durations?: Readonly<Record<string, number>> | undefined;
 }
 
-export interface TimedRun {
+export interface RecordWithTimings {
   readonly record: RunRecord;
   /** Null where the record came without one. */
-  readonly envelope: RunEnvelope | null;
+  readonly envelope: RunTimings | null;
 }
 
 /** What tells a run from the others in a report of several. */
-export function subjectOf({ header, about }: RunRecord): string {
+export function runLabelOf({ header, about }: RunRecord): string {
   const named = about.find(({ name }) => name === 'target' || name === 'subject')?.value ?? header.artifact;
   return [header.kind, header.folder, named].filter(Boolean).join(' ');
 }

@@ -7,7 +7,7 @@
  */
 import { createHash } from 'node:crypto';
 
-export class Seal {
+export class RecordDigest {
   private readonly hash = createHash('sha256');
 
   /**
@@ -24,7 +24,7 @@ export class Seal {
 }
 
 /** The digest of each unit covers all lines before it, so a unit cannot be edited or removed unnoticed. */
-export class Chain {
+export class UnitDigestChain {
   private digest: string;
 
   /** The header of the record, or the digest of its last unit. */

@@ -12,7 +12,7 @@ import {
   type RepairsAnswer,
   type TransitionChange,
 } from '../../properties/results/result.ts';
-import { commandWith } from '../evidence.ts';
+import { commandWithOptions } from '../evidence.ts';
 
 export const triggerText = ({ trigger, guard }: TransitionChange): string =>
   guard === '' ? trigger : `${trigger} if ${guard}`;
@@ -33,14 +33,14 @@ export function transitionRow(transition: TransitionChange): readonly string[] {
   return [machine, from, triggerText(transition), change, before, now];
 }
 
-export const NO_COMMIT =
+export const NO_COMMIT_NOTE =
   'The change makes a commit impossible: no child posts in any run without faults. A claim that is kept therefore says little.';
 
 /** This is what a claim's scope begins with if the claim has lost its proof. A record has no other mark of that. */
 export const PROOF_IS_LOST = 'Its proof is lost';
 
-export const PASSAGES_TITLE = 'Clauses to rewrite';
-export const NO_PASSAGE = 'No clause was found to be violated. The text must still describe the change.';
+export const CLAUSES_TO_REWRITE_TITLE = 'Clauses to rewrite';
+export const NO_CLAUSE_TO_REWRITE = 'No clause was found to be violated. The text must still describe the change.';
 
 /** Names the properties that are proved of the baseline, but not of the changed draft. Undefined if there are none. */
 export function lostProofsText({ lostProofs = [], drafts }: ComparisonResult): string | undefined {
@@ -93,5 +93,8 @@ export function baselineNote({
   if (broken.length === 0) return undefined;
   const text = `${drafts[BASELINE]} already breaks ${broken.map(({ claim, property }) => `${claim} (${property})`).join(', ')}.`;
   if (betterComparison === undefined) return { text };
-  return { text: `${text} ${betterComparison.advice}:`, command: commandWith(betterComparison.command, options) };
+  return {
+    text: `${text} ${betterComparison.advice}:`,
+    command: commandWithOptions(betterComparison.command, options),
+  };
 }

@@ -4,9 +4,9 @@
  * behaved like.
  */
 import type { ChangeVector, ChangeVectors, SinkOnVectors } from '../../properties/results/result.ts';
+import type { TextColours } from '../colours.ts';
 import { VECTORS_TITLE } from '../comparison-report.ts';
-import type { Paint } from '../paint.ts';
-import { indented, labelled, packed, wrapped } from './layout.ts';
+import { indented, joinedIntoLines, withHangingLabel, wrapped } from './layout.ts';
 
 const LABEL_WIDTH = 'Not covered'.length + 2;
 const TEXT_WIDTH = 104;
@@ -14,9 +14,9 @@ const TEXT_WIDTH = 104;
 type VectorVerdict = SinkOnVectors['vectors'][number];
 
 const entry = (label: string, text: string): readonly string[] =>
-  labelled(label, LABEL_WIDTH, wrapped(text, TEXT_WIDTH));
+  withHangingLabel(label, LABEL_WIDTH, wrapped(text, TEXT_WIDTH));
 
-function verdictLines({ follows, text }: VectorVerdict, colours: Paint): readonly string[] {
+function verdictLines({ follows, text }: VectorVerdict, colours: TextColours): readonly string[] {
   if (follows === 'not judged') return entry('  the sink', `is not judged: ${text}`).map(colours.yellow);
   return entry('  the sink', `follows ${follows}: ${text}`).map(
     follows === 'B' || follows === 'both' ? colours.green : colours.red,
@@ -27,11 +27,11 @@ function vectorLines(
   { text }: ChangeVector,
   index: number,
   ofSink: VectorVerdict | undefined,
-  colours: Paint,
+  colours: TextColours,
 ): readonly string[] {
   return [
     '',
-    ...labelled(`Vector ${index + 1}`, LABEL_WIDTH, packed(text.steps, '; ', TEXT_WIDTH)),
+    ...withHangingLabel(`Vector ${index + 1}`, LABEL_WIDTH, joinedIntoLines(text.steps, '; ', TEXT_WIDTH)),
     ...entry('  A allows', text.allowed[0]),
     ...entry('  B allows', text.allowed[1]),
     ...(ofSink === undefined ? [] : verdictLines(ofSink, colours)),
@@ -42,7 +42,7 @@ function vectorLines(
 export function changeVectorLines(
   vectors: ChangeVectors,
   sink: SinkOnVectors | undefined,
-  colours: Paint,
+  colours: TextColours,
 ): readonly string[] {
   const colourByVerdict = { follows: colours.green, 'does not follow': colours.red, 'not judged': colours.yellow };
   const notes = [

@@ -3,9 +3,9 @@
  * step. The `oddities` are messages of the target that its contract does not allow.
  */
 import type { CheckupResult } from '../../properties/results/result.ts';
-import { oneLine } from '../characters.ts';
-import type { Paint } from '../paint.ts';
-import { indented, labelled, wrapped } from './layout.ts';
+import { sanitizedLine } from '../characters.ts';
+import type { TextColours } from '../colours.ts';
+import { indented, withHangingLabel, wrapped } from './layout.ts';
 
 /** The width of the column with the names of the steps. */
 const STEP = 22;
@@ -19,19 +19,19 @@ export function statusAfterCheckup({ steps, oddities }: CheckupResult): 'well' |
 }
 
 /** `command` tests the same target. There is none for a target that only the user's code has. */
-export function checkupText(result: CheckupResult, colours: Paint, command?: string): string {
+export function checkupText(result: CheckupResult, colours: TextColours, command?: string): string {
   const { target, steps, oddities } = result;
   const lines = steps.flatMap(({ step, ok, saw, fix }) => [
     ...(saw.trim() === '' ? [''] : wrapped(saw, WIDTH)).map((line, index) =>
       index === 0
-        ? `${ok ? colours.green('ok  ') : colours.red('BAD ')} ${oneLine(step).padEnd(STEP)} ${line}`
+        ? `${ok ? colours.green('ok  ') : colours.red('BAD ')} ${sanitizedLine(step).padEnd(STEP)} ${line}`
         : `${' '.repeat(STEP + 6)}${line}`,
     ),
-    ...(fix === null ? [] : labelled('', STEP + 6, wrapped(`fix: ${fix}`, WIDTH).map(colours.cyan))),
+    ...(fix === null ? [] : withHangingLabel('', STEP + 6, wrapped(`fix: ${fix}`, WIDTH).map(colours.cyan))),
   ]);
-  const next = command === undefined ? '' : `: ${oneLine(command)}`;
+  const next = command === undefined ? '' : `: ${sanitizedLine(command)}`;
   return [
-    colours.bold(`Checkup of ${oneLine(target)}`),
+    colours.bold(`Checkup of ${sanitizedLine(target)}`),
     ...indented(lines),
     ...(oddities.length === 0
       ? []

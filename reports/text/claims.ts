@@ -20,13 +20,24 @@ import {
   type ComparisonResult,
   type TransitionChange,
 } from '../../properties/results/result.ts';
-import { counted, oneLine } from '../characters.ts';
-import { hasOnlyClaims, isBrokenByDishonesty, isWorse } from '../comparison-checks.ts';
-import type { Paint } from '../paint.ts';
-import { IN_FIRST_DRAFT } from '../run/comparison-facts.ts';
-import { NO_COMMIT, NO_PASSAGE, neverTakenText, PASSAGES_TITLE, repairsText, transitionRow } from './change-notes.ts';
-import { comparisonText, lastLines, limitLines, scheduleLines } from './comparison.ts';
-import { elided, indented, labelled, wrapped } from './layout.ts';
+import { countWithNoun, sanitizedLine } from '../characters.ts';
+import type { TextColours } from '../colours.ts';
+import {
+  isBrokenByDishonestCoordinator,
+  isWorseInChangedDraft,
+  wasInterruptedAfterClaims,
+} from '../comparison-checks.ts';
+import { ALSO_BROKEN_SHOWN_TEXT } from '../run/comparison-facts.ts';
+import {
+  CLAUSES_TO_REWRITE_TITLE,
+  NO_CLAUSE_TO_REWRITE,
+  NO_COMMIT_NOTE,
+  neverTakenText,
+  repairsText,
+  transitionRow,
+} from './change-notes.ts';
+import { comparisonSummaryLines, comparisonText, limitationLines, scheduleLines } from './comparison.ts';
+import { indented, withHangingLabel, withMiddleOmitted, wrapped } from './layout.ts';
 
 /** How `finality compare --accept` names the loss of Theorem 1 under a dishonest coordinator. */
 export const DISHONEST_COORDINATOR = 'dishonest-coordinator';
@@ -63,23 +74,23 @@ export function changeLines(
     ...rules.map(({ name, value, formerValue }) => `${name} is now ${value} (before: ${formerValue})`),
     ...transitions.map(transitionText),
   ];
-  const shown = isVerbose ? all : elided(all, MOST_CHANGES, (count) => `(--verbose shows ${count} more)`);
-  return all.length === 0 ? [] : [...labelled('change', VERDICT_WIDTH + 2, shown.map(oneLine)), ''];
+  const shown = isVerbose ? all : withMiddleOmitted(all, MOST_CHANGES, (count) => `(--verbose shows ${count} more)`);
+  return all.length === 0 ? [] : [...withHangingLabel('change', VERDICT_WIDTH + 2, shown.map(sanitizedLine)), ''];
 }
 
-export const noCommitLines = (colours: Paint): readonly string[] => [
-  ...labelled('no commit', VERDICT_WIDTH + 2, wrapped(NO_COMMIT)).map(colours.yellow),
+export const noCommitLines = (colours: TextColours): readonly string[] => [
+  ...withHangingLabel('no commit', VERDICT_WIDTH + 2, wrapped(NO_COMMIT_NOTE)).map(colours.yellow),
   '',
 ];
 
 /** `theorems` has all claims of the model, since this line must be aligned before the other answers are known. */
-export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], colours: Paint): string {
+export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], colours: TextColours): string {
   const { claim, property, verdict, detail, run, excuse, inBaseline, lostProof } = answer;
   const width = Math.max(...theorems.map((each) => titleOf(each.name, each.property).length));
   const title = titleOf(claim, property).padEnd(width);
   // The record and the Markdown also have the scope of the searches.
   if (lostProof !== undefined)
-    return `${colours.yellow('proof lost')} ${title}  ${oneLine(`${lostProof}; no search has broken the claim`)}`;
+    return `${colours.yellow('proof lost')} ${title}  ${sanitizedLine(`${lostProof}; no search has broken the claim`)}`;
   const isBroken = verdict === 'broken';
   const isExcused = excuse !== undefined || inBaseline === true;
   const inColour = {
@@ -89,11 +100,11 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], col
     broken: isExcused ? colours.yellow : colours.red,
   }[verdict];
   const remarks = [
-    run === undefined ? detail : `in ${counted(stepCountOf(run.schedule), 'step')} (${detail})`,
-    ...(inBaseline === true ? [IN_FIRST_DRAFT] : []),
+    run === undefined ? detail : `in ${countWithNoun(stepCountOf(run.schedule), 'step')} (${detail})`,
+    ...(inBaseline === true ? [ALSO_BROKEN_SHOWN_TEXT] : []),
     ...(isBroken && excuse !== undefined ? [excuse] : []),
   ];
-  return `${inColour(verdict.padEnd(VERDICT_WIDTH))}  ${title}  ${oneLine(remarks.join('; '))}`;
+  return `${inColour(verdict.padEnd(VERDICT_WIDTH))}  ${title}  ${sanitizedLine(remarks.join('; '))}`;
 }
 
 /**
@@ -103,10 +114,11 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], col
  */
 export function claimNoteLines(
   { neverTaken = [], repairs }: Pick<ComparisonResult, 'neverTaken' | 'repairs'>,
-  colours: Paint,
+  colours: TextColours,
   isVerbose: boolean,
 ): readonly string[] {
-  const note = (label: string, text: string): readonly string[] => labelled(label, VERDICT_WIDTH + 2, wrapped(text));
+  const note = (label: string, text: string): readonly string[] =>
+    withHangingLabel(label, VERDICT_WIDTH + 2, wrapped(text));
   const untaken = neverTaken.flatMap((transition) => note('not taken', neverTakenText(transition))).map(colours.yellow);
   if (repairs === undefined) return untaken;
   const { run, needs } = repairs;
@@ -118,7 +130,7 @@ export function claimNoteLines(
   const runLines = [
     '',
     ...scheduleLines([run], columns, colours),
-    `  The draft of this run is ${oneLine(needs.breaksIn)}`,
+    `  The draft of this run is ${sanitizedLine(needs.breaksIn)}`,
   ];
   return [...untaken, ...lines, ...(isVerbose ? runLines : [])];
 }
@@ -126,7 +138,7 @@ export function claimNoteLines(
 /** A run that the change is not to blame for is shown only with --verbose. */
 export function claimRunLines(
   { drafts, claims = [] }: Pick<ComparisonResult, 'drafts' | 'claims'>,
-  colours: Paint,
+  colours: TextColours,
   isVerbose: boolean,
 ): readonly string[] {
   const { run } =
@@ -134,19 +146,24 @@ export function claimRunLines(
   return run === undefined ? [] : ['', ...scheduleLines([run], drafts, colours)];
 }
 
-function passageLines({ affectedClauses = [] }: ComparisonResult, colours: Paint): readonly string[] {
+function passageLines({ affectedClauses = [] }: ComparisonResult, colours: TextColours): readonly string[] {
   const width = Math.max(0, ...affectedClauses.map(({ clause }) => clause.length)) + 2;
   const lines = affectedClauses.flatMap(({ clause, statement, because }) =>
-    labelled(clause, width, wrapped(`${statement.replaceAll('**', '')} (because of ${because.join(', ')})`)),
+    withHangingLabel(clause, width, wrapped(`${statement.replaceAll('**', '')} (because of ${because.join(', ')})`)),
   );
-  return ['', colours.bold(`${PASSAGES_TITLE}:`), ...indented(lines.length === 0 ? [NO_PASSAGE] : lines)];
+  return [
+    '',
+    colours.bold(`${CLAUSES_TO_REWRITE_TITLE}:`),
+    ...indented(lines.length === 0 ? [NO_CLAUSE_TO_REWRITE] : lines),
+  ];
 }
 
-export function departuresText(result: ComparisonResult, colours: Paint, isVerbose: boolean): string {
-  if (hasOnlyClaims(result)) return 'interrupted: the answers above stand, and the other rules were not compared';
+export function departuresText(result: ComparisonResult, colours: TextColours, isVerbose: boolean): string {
+  if (wasInterruptedAfterClaims(result))
+    return 'interrupted: the answers above stand, and the other rules were not compared';
   const { claims = [], properties } = result;
   const isClaim = ({ property }: ComparedProperty): boolean => claims.some((claim) => claim.property === property);
-  const departures = properties.filter((each) => isWorse(each) && !isClaim(each));
+  const departures = properties.filter((each) => isWorseInChangedDraft(each) && !isClaim(each));
   const lines = [
     ...furtherClaimLines(result, colours),
     ...departureLines(departures, result, colours),
@@ -154,12 +171,14 @@ export function departuresText(result: ComparisonResult, colours: Paint, isVerbo
     ...adviceLines(departures, result),
     '',
   ];
-  const rest = isVerbose ? [comparisonText(result, colours)] : [...limitLines(result), ...lastLines(result)];
+  const rest = isVerbose
+    ? [comparisonText(result, colours)]
+    : [...limitationLines(result), ...comparisonSummaryLines(result)];
   return [...lines, ...rest, ...passageLines(result, colours)].join('\n');
 }
 
 /** A claim with `isFurther` is answered only with the other properties, and is listed only if it is broken. So its line follows the notes. */
-function furtherClaimLines({ drafts, claims = [] }: ComparisonResult, colours: Paint): readonly string[] {
+function furtherClaimLines({ drafts, claims = [] }: ComparisonResult, colours: TextColours): readonly string[] {
   const further = claims.filter(({ isFurther }) => isFurther);
   if (further.length === 0) return [];
   const theorems = claims.map(({ claim: name, property }) => ({ name, property }));
@@ -171,7 +190,7 @@ function furtherClaimLines({ drafts, claims = [] }: ComparisonResult, colours: P
 function departureRunLines(
   departures: readonly ComparedProperty[],
   { drafts, schedules, claims = [], accepted = [] }: ComparisonResult,
-  colours: Paint,
+  colours: TextColours,
 ): readonly string[] {
   if (claims.some(({ isRunShown }) => isRunShown)) return [];
   const [run] = departures
@@ -183,7 +202,7 @@ function departureRunLines(
 function departureLines(
   departures: readonly ComparedProperty[],
   { schedules, accepted = [] }: ComparisonResult,
-  colours: Paint,
+  colours: TextColours,
 ): readonly string[] {
   if (departures.length === 0) return ['No departure from the other rules of the text was found.'];
   const width = Math.max(...departures.map(({ property }) => property.length));
@@ -194,7 +213,7 @@ function departureLines(
       ...(now.claimed ? [] : ['(not claimed)']),
       ...(change === 'sooner' ? ['(sooner than in the first draft)'] : []),
     ];
-    return `  ${oneLine(property).padEnd(width)}  ${oneLine([...marks, rule].join(' '))}`;
+    return `  ${sanitizedLine(property).padEnd(width)}  ${sanitizedLine([...marks, rule].join(' '))}`;
   };
   return [
     colours.bold('Rules of the text that this departs from (--verbose has a run for each):'),
@@ -207,10 +226,11 @@ function adviceLines(
   departures: readonly ComparedProperty[],
   { properties, children, claims = [], accepted = [] }: ComparisonResult,
 ): readonly string[] {
-  const failsComparison = (each: ComparedProperty): boolean => isWorse(each) && each.verdicts[CHANGED].claimed;
+  const failsComparison = (each: ComparedProperty): boolean =>
+    isWorseInChangedDraft(each) && each.verdicts[CHANGED].claimed;
   const brokenClaims = properties.filter((each) => failsComparison(each) && !departures.includes(each));
   const toAccept = [
-    ...(claims.some((claim) => claim.required && isBrokenByDishonesty(claim)) ? [DISHONEST_COORDINATOR] : []),
+    ...(claims.some((claim) => claim.required && isBrokenByDishonestCoordinator(claim)) ? [DISHONEST_COORDINATOR] : []),
     ...departures.filter(failsComparison).map(({ property }) => property),
   ].filter((name) => !accepted.includes(name));
   if (brokenClaims.length === 0)

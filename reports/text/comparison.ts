@@ -6,7 +6,7 @@
  * A *setting* is one search. In a schedule, `falls` is the index of the draft that it violates, and `parting` says where the drafts diverge.
  */
 
-import { numbersOf } from '../../properties/results/failure.ts';
+import { stepNumbersOfSchedule } from '../../properties/results/failure.ts';
 import {
   BASELINE,
   CHANGED,
@@ -17,16 +17,21 @@ import {
   otherSide,
   type SeparatingSchedule,
 } from '../../properties/results/result.ts';
-import { counted, grouped, oneLine } from '../characters.ts';
+import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import { isBrokenByDishonesty, isUnjudged, isWorse, settingText } from '../comparison-checks.ts';
-import { type Paint, verdictText } from '../paint.ts';
-import { remarksOf, rulesInDoubt } from '../remarks.ts';
+import { type TextColours, verdictText } from '../colours.ts';
+import {
+  couldNotBeChecked,
+  isBrokenByDishonestCoordinator,
+  isWorseInChangedDraft,
+  settingText,
+} from '../comparison-checks.ts';
+import { remarksOf, rulesNamedByRemarks } from '../remarks.ts';
 import { type Cell, table } from '../table.ts';
 import { baselineNote, lostProofsText } from './change-notes.ts';
 import { remarkLines } from './conclusion.ts';
 import { stepLines } from './failure.ts';
-import { indented, labelled, packed, wrapped } from './layout.ts';
+import { indented, joinedIntoLines, withHangingLabel, wrapped } from './layout.ts';
 
 const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
   same: '',
@@ -41,92 +46,95 @@ const LENGTHS =
   'This table counts registry steps. A run below may have more lines, such as its timers and its violation.';
 
 const isJudgedInOneOnly = ({ verdicts: [first, second] }: ComparedProperty): boolean =>
-  isUnjudged(first) !== isUnjudged(second);
+  couldNotBeChecked(first) !== couldNotBeChecked(second);
 
 /** Whether a search has stopped at --max-states, at the depth `upTo`, without finding a violation. */
 const isUnfinished = ({ verdict, upTo }: ComparedVerdict): boolean => upTo !== null && verdict !== 'violated';
 /** A violation of the second draft counts however far the searches got. Any other outcome needs finished searches. */
-const isUndecided = (each: ComparedProperty): boolean => !isWorse(each) && isUnfinished(each.verdicts[CHANGED]);
+const isUndecided = (each: ComparedProperty): boolean =>
+  !isWorseInChangedDraft(each) && isUnfinished(each.verdicts[CHANGED]);
 
 /** The changed draft claims the property, and has no verdict on it, for a reason that the verdict gives. */
 const isLeftOpen = ({ change, verdicts: [, now] }: ComparedProperty): boolean =>
-  change === 'same' && isUnjudged(now) && now.claimed;
+  change === 'same' && couldNotBeChecked(now) && now.claimed;
 
 const mayBeRepaired = (each: ComparedProperty): boolean =>
   isUndecided(each) && each.verdicts[BASELINE].verdict === 'violated';
 
 /** What differs comes first; the properties with one verdict in both drafts follow in a few lines. */
-export function comparisonText(result: ComparisonResult, colours: Paint): string {
+export function comparisonText(result: ComparisonResult, colours: TextColours): string {
   const { drafts, children, settings, properties, schedules } = result;
-  const [first, second] = drafts.map(oneLine) as [string, string];
+  const [first, second] = drafts.map(sanitizedLine) as [string, string];
   const changed = properties.filter((each) => each.change !== 'same' || isJudgedInOneOnly(each) || mayBeRepaired(each));
   const rows = changed.map((each): readonly Cell[] => [
     each.property,
     verdictCell(each.verdicts[0]),
     verdictCell(each.verdicts[1]),
-    isUndecided(each) ? 'undecided' : { text: CHANGES[each.change], brush: isWorse(each) ? colours.red : colours.green },
+    isUndecided(each)
+      ? 'undecided'
+      : { text: CHANGES[each.change], brush: isWorseInChangedDraft(each) ? colours.red : colours.green },
   ]);
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
   const states = ([BASELINE, CHANGED] as const).map((side) =>
-    grouped(settings.reduce((sum, each) => sum + each.states[side], 0)),
+    formatNumber(settings.reduce((sum, each) => sum + each.states[side], 0)),
   );
   return [
-    `${colours.bold(first)} and ${colours.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
+    `${colours.bold(first)} and ${colours.bold(second)}: ${children === 0 ? '' : `${countWithNoun(children, 'child', 'children')}, `}${countWithNoun(settings.length, 'setting', 'settings')}`,
     ...(rows.length === 0 ? [] : ['', ...table(columns, rows, colours), colours.dim(LENGTHS)]),
     ...groupedBySchedule(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, colours)]),
     '',
-    ...labelled(
+    ...withHangingLabel(
       'Unchanged',
       LABEL_WIDTH,
       unchangedLines(
         properties.filter((each) => !isJudgedInOneOnly(each) && !isUndecided(each)),
-        rulesInDoubt(result.remarks ?? []),
+        rulesNamedByRemarks(result.remarks ?? []),
       ),
     ),
-    ...labelled(
+    ...withHangingLabel(
       'Setting',
       LABEL_WIDTH,
-      settings.length === 1 ? settings.flatMap(({ name }) => wrapped(oneLine(name))) : [],
+      settings.length === 1 ? settings.flatMap(({ name }) => wrapped(sanitizedLine(name))) : [],
     ),
-    ...limitLines(result),
-    ...labelled('States', LABEL_WIDTH, [`${states[0]} and ${states[1]}`]),
-    ...lastLines(result),
+    ...limitationLines(result),
+    ...withHangingLabel('States', LABEL_WIDTH, [`${states[0]} and ${states[1]}`]),
+    ...comparisonSummaryLines(result),
   ].join('\n');
 }
 
 /** Ends the text of a comparison with its remarks, if it has any. */
-export function withRemarkLines(text: string, result: ComparisonResult, colours: Paint): string {
+export function withRemarkLines(text: string, result: ComparisonResult, colours: TextColours): string {
   const report = { kind: 'comparison', result } as const;
   const remarks = remarksOf(report);
   return remarks.length === 0 ? text : [text, '', ...remarkLines(checksOf(report), remarks, colours)].join('\n');
 }
 
 /** What the comparison could not show. */
-export function limitLines(result: ComparisonResult): readonly string[] {
+export function limitationLines(result: ComparisonResult): readonly string[] {
   const { drafts, children, settings, properties } = result;
   return [
-    ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
-    ...labelled('Not judged', LABEL_WIDTH, unjudgedLines(properties.filter(isLeftOpen))),
-    ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
-    ...labelled('Draft A', LABEL_WIDTH, baselineLines(result)),
-    ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[BASELINE]), children > 0)),
-    ...labelled('Incomplete', LABEL_WIDTH, properties.some(isUndecided) ? incompleteLines(settings) : []),
+    ...withHangingLabel('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
+    ...withHangingLabel('Not judged', LABEL_WIDTH, unjudgedLines(properties.filter(isLeftOpen))),
+    ...withHangingLabel('Proofs', LABEL_WIDTH, proofLines(result)),
+    ...withHangingLabel('Draft A', LABEL_WIDTH, baselineLines(result)),
+    ...withHangingLabel('Hidden', LABEL_WIDTH, hiddenLines(properties, sanitizedLine(drafts[BASELINE]), children > 0)),
+    ...withHangingLabel('Incomplete', LABEL_WIDTH, properties.some(isUndecided) ? incompleteLines(settings) : []),
   ];
 }
 
 /** The summary, which says what the changed draft breaks and what it repairs. */
-export function lastLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
+export function comparisonSummaryLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
   const open = properties.filter(isLeftOpen);
   const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
-  const brokenByDishonesty = claims.filter((claim) => claim.required && isBrokenByDishonesty(claim));
+  const brokenByDishonesty = claims.filter((claim) => claim.required && isBrokenByDishonestCoordinator(claim));
   const broken = [
     ...brokenByDishonesty.map(({ property }) => ({ property: `${property} under a dishonest coordinator` })),
-    ...properties.filter(isWorse),
+    ...properties.filter(isWorseInChangedDraft),
   ];
   const hidesClaims = claims.some((claim) => claim.inBaseline === true && isUnderHonestCoordinator(claim));
-  const besides = hidesClaims ? `, besides the claims that ${oneLine(drafts[BASELINE])} breaks too` : '';
+  const besides = hidesClaims ? `, besides the claims that ${sanitizedLine(drafts[BASELINE])} breaks too` : '';
   return wrapped(
-    `${oneLine(drafts[CHANGED])} breaks ${namesOf(broken)}${besides}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
+    `${sanitizedLine(drafts[CHANGED])} breaks ${namesOf(broken)}${besides}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
   );
 }
 
@@ -134,7 +142,7 @@ function baselineLines(result: ComparisonResult): readonly string[] {
   const note = baselineNote(result);
   return note === undefined
     ? []
-    : [...wrapped(note.text), ...(note.command === undefined ? [] : [oneLine(note.command)])];
+    : [...wrapped(note.text), ...(note.command === undefined ? [] : [sanitizedLine(note.command)])];
 }
 
 /** A broken claim has no proof either, so the report does not say beside it that none is lost. */
@@ -178,25 +186,25 @@ function hiddenLines(
 }
 
 const undecidedLines = ({ length }: readonly ComparedProperty[]): readonly string[] =>
-  length === 0 ? [] : [`${counted(length, 'property', 'properties')}. The search stopped at --max-states.`];
+  length === 0 ? [] : [`${countWithNoun(length, 'property', 'properties')}. The search stopped at --max-states.`];
 
 function unjudgedLines(properties: readonly ComparedProperty[]): readonly string[] {
   const byReason = Map.groupBy(properties, ({ verdicts }) => verdicts[CHANGED].why ?? '');
-  return [...byReason].flatMap(([why, group]) => wrapped(`${namesOf(group)}: ${oneLine(why)}`));
+  return [...byReason].flatMap(([why, group]) => wrapped(`${namesOf(group)}: ${sanitizedLine(why)}`));
 }
 
 function incompleteLines(settings: ComparisonResult['settings']): readonly string[] {
   const cut = settings.filter(({ upTo }) => upTo.some((steps) => steps !== null));
   if (cut.length === 0) return [];
-  const searches = counted(settings.length, 'search', 'searches');
+  const searches = countWithNoun(settings.length, 'search', 'searches');
   return [`${cut.length} of ${searches} did not finish. Run again with a higher --max-states.`];
 }
 
 /** `why` explains a verdict that no search or run has given. `claimed` says whether the draft promises the property. */
 function verdictCell({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): string {
-  if (why !== undefined) return `${verdictText(verdict)}: ${oneLine(why)}`;
-  const found = steps === null ? undefined : `violated in ${counted(steps, 'step', 'steps')}`;
-  const whole = `${verdictText(verdict)}${runs === null ? '' : ` in ${grouped(runs)} runs`}`;
+  if (why !== undefined) return `${verdictText(verdict)}: ${sanitizedLine(why)}`;
+  const found = steps === null ? undefined : `violated in ${countWithNoun(steps, 'step', 'steps')}`;
+  const whole = `${verdictText(verdict)}${runs === null ? '' : ` in ${formatNumber(runs)} runs`}`;
   const bounded = upTo === null ? whole : 'undecided';
   return `${found ?? bounded}${claimed ? '' : ' (not claimed)'}`;
 }
@@ -215,7 +223,7 @@ function groupedBySchedule(schedules: readonly SeparatingSchedule[]): readonly G
 }
 
 /** For each step of a run, what the other draft does: the same for `common` steps, and then the steps `instead`. */
-export function otherColumn(steps: number, parting: SeparatingSchedule['parting']): readonly string[] {
+export function otherDraftColumn(steps: number, parting: SeparatingSchedule['parting']): readonly string[] {
   const { common = steps, instead = [] } = parting ?? {};
   const afterParting = instead.length === 0 ? ['nothing of the kind'] : instead;
   return Array.from({ length: steps }, (_, index) =>
@@ -224,25 +232,29 @@ export function otherColumn(steps: number, parting: SeparatingSchedule['parting'
 }
 
 /** The steps that show the violation are marked, as in the report of `sim`. */
-export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], colours: Paint): readonly string[] {
+export function scheduleLines(
+  group: Group,
+  drafts: ComparisonResult['drafts'],
+  colours: TextColours,
+): readonly string[] {
   const [run] = group;
   const { falls: failingSide, schedule, parting, marked = [] } = run;
-  const breaking = oneLine(drafts[failingSide]);
-  const other = oneLine(drafts[otherSide(failingSide)]);
-  const numbers = numbersOf(schedule);
+  const breaking = sanitizedLine(drafts[failingSide]);
+  const other = sanitizedLine(drafts[otherSide(failingSide)]);
+  const numbers = stepNumbersOfSchedule(schedule);
   const steps = schedule.map(({ text }, index) => ({ number: numbers[index], text, isMarked: marked.includes(index) }));
   const titles = group.map(
     ({ property, rule }) =>
-      `${colours.bold(colours.red(`${breaking} violates ${oneLine(property)}.`))} The rule: ${oneLine(rule)}`,
+      `${colours.bold(colours.red(`${breaking} violates ${sanitizedLine(property)}.`))} The rule: ${sanitizedLine(rule)}`,
   );
   const clauses = [...new Set(group.flatMap((each) => each.clauses))];
   return [
     ...titles,
     ...indented([
-      ...labelled('clauses', SCHEDULE_LABEL_WIDTH, packed(clauses, ', ')),
-      ...labelled('setting', SCHEDULE_LABEL_WIDTH, [oneLine(settingText(run))]),
-      ...labelled('replay', SCHEDULE_LABEL_WIDTH, run.replay === undefined ? [] : [oneLine(run.replay)]),
+      ...withHangingLabel('clauses', SCHEDULE_LABEL_WIDTH, joinedIntoLines(clauses, ', ')),
+      ...withHangingLabel('setting', SCHEDULE_LABEL_WIDTH, [sanitizedLine(settingText(run))]),
+      ...withHangingLabel('replay', SCHEDULE_LABEL_WIDTH, run.replay === undefined ? [] : [sanitizedLine(run.replay)]),
     ]),
-    ...stepLines(steps, colours, { titles: [breaking, other], texts: otherColumn(steps.length, parting) }),
+    ...stepLines(steps, colours, { titles: [breaking, other], texts: otherDraftColumn(steps.length, parting) }),
   ];
 }

@@ -4,13 +4,19 @@
  */
 
 import { isWarning, type Remark } from '../../properties/results/remarks/index.ts';
-import { counted, grouped, oneLine } from '../characters.ts';
+import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
 import { type Check, type Conclusion, conclusionOf } from '../checks.ts';
-import { causesOf, countedChecks, isExplained, outcomeOf, tallyText } from '../explanation/index.ts';
-import { type Paint, roomIn } from '../paint.ts';
-import { failingIdsIn, howToAccept, isWarningCheck, warningCount, warningText } from '../remarks.ts';
+import { availableWidth, type TextColours } from '../colours.ts';
+import {
+  causesOf,
+  isFailureWithCounterexample,
+  outcomeOf,
+  tallyText,
+  withoutSummaryClauses,
+} from '../explanation/index.ts';
+import { failingWarningIdsIn, howToAccept, isWarningCheck, warningCount, warningText } from '../remarks.ts';
 import { causeLines } from './failure.ts';
-import { labelled, wrapped } from './layout.ts';
+import { withHangingLabel, wrapped } from './layout.ts';
 
 const COLOUR: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
   held: 'green',
@@ -23,29 +29,38 @@ const LABEL = 12;
 const MAX = { reasons: 8, names: 4, factLines: 10 };
 
 /** One labelled line. Without `shown`, the line is printed if there is room for it. */
-export type Fact = readonly [label: string, text: string, shown?: 'always' | 'if verbose'];
+export type LabelledFact = readonly [label: string, text: string, shown?: 'always' | 'if verbose'];
 
-export interface Frame {
+export interface TerminalReportParts {
   readonly checks: readonly Check[];
   /** The most important first: without --verbose only those are printed that fit. */
-  readonly facts: readonly Fact[];
+  readonly facts: readonly LabelledFact[];
   /** The remarks follow the facts, with the warnings last. None of them is held back. */
   readonly remarks?: readonly Remark[];
   /** The facts are the result, so none is held back. */
-  readonly hasAllFacts?: boolean;
+  readonly showsAllFacts?: boolean;
   /** Runs that violate what is not required. They follow the failures. */
-  readonly excused?: readonly string[];
+  readonly unrequiredViolations?: readonly string[];
   /** Checks without a verdict that are listed only under --verbose. */
-  readonly unlisted?: readonly Check[];
+  readonly verboseOnlyChecks?: readonly Check[];
   /** These lines follow the failures, and are printed only under --verbose. */
   readonly details?: readonly string[];
   /** What the verdict does not cover, added to its line. */
-  readonly beside?: string | undefined;
+  readonly verdictCaveat?: string | undefined;
 }
 
-export function framed(
-  { checks, facts, remarks = [], hasAllFacts = false, excused = [], unlisted = [], details = [], beside: caveat }: Frame,
-  colours: Paint,
+export function terminalReport(
+  {
+    checks,
+    facts,
+    remarks = [],
+    showsAllFacts: hasAllFacts = false,
+    unrequiredViolations: excused = [],
+    verboseOnlyChecks: unlisted = [],
+    details = [],
+    verdictCaveat: caveat,
+  }: TerminalReportParts,
+  colours: TextColours,
   isVerbose: boolean,
 ): string {
   return [
@@ -53,7 +68,7 @@ export function framed(
     ...excused,
     ...(isVerbose && details.length > 0 ? [...details, ''] : []),
     ...unpassedCheckLines(
-      checks.filter((check) => !isExplained(check) && (isVerbose || !unlisted.includes(check))),
+      checks.filter((check) => !isFailureWithCounterexample(check) && (isVerbose || !unlisted.includes(check))),
       checks,
       colours,
       isVerbose,
@@ -63,19 +78,19 @@ export function framed(
   ].join('\n');
 }
 
-function remarkFacts(remarks: readonly Remark[], checks: readonly Check[]): readonly Fact[] {
+function remarkFacts(remarks: readonly Remark[], checks: readonly Check[]): readonly LabelledFact[] {
   const ofKind = (kind: Remark['kind']) => remarks.filter((each) => each.kind === kind);
   return [
-    ...ofKind('not tested').map(({ text }): Fact => ['Not tested', text, 'always']),
-    ...ofKind('note').map(({ text }): Fact => ['Note', text, 'always']),
+    ...ofKind('not tested').map(({ text }): LabelledFact => ['Not tested', text, 'always']),
+    ...ofKind('note').map(({ text }): LabelledFact => ['Note', text, 'always']),
     ...warningFacts(remarks, checks),
   ];
 }
 
-function warningFacts(remarks: readonly Remark[], checks: readonly Check[]): readonly Fact[] {
-  const failingIds = failingIdsIn(checks);
+function warningFacts(remarks: readonly Remark[], checks: readonly Check[]): readonly LabelledFact[] {
+  const failingIds = failingWarningIdsIn(checks);
   return [
-    ...remarks.filter(isWarning).map((each): Fact => ['Warning', warningText(each), 'always']),
+    ...remarks.filter(isWarning).map((each): LabelledFact => ['Warning', warningText(each), 'always']),
     ...(failingIds.length === 0 ? [] : [['To accept', howToAccept(failingIds), 'always'] as const]),
   ];
 }
@@ -91,16 +106,19 @@ export const conclusionText = (checks: readonly Check[], remarks: readonly Remar
 /** Returns the end of a report, for a text that has shown its failures itself. */
 export const conclusionLines = (
   checks: readonly Check[],
-  colours: Paint,
+  colours: TextColours,
   caveat?: string,
   remarks: readonly Remark[] = [],
-): readonly string[] => [...unpassedCheckLines(checks, checks, colours, false), ...remarkLines(checks, remarks, colours, caveat)];
+): readonly string[] => [
+  ...unpassedCheckLines(checks, checks, colours, false),
+  ...remarkLines(checks, remarks, colours, caveat),
+];
 
 /** The remarks, and the last line, which counts the warnings. */
 export const remarkLines = (
   checks: readonly Check[],
   remarks: readonly Remark[],
-  colours: Paint,
+  colours: TextColours,
   caveat?: string,
 ): readonly string[] => [
   ...factLines(remarkFacts(remarks, checks), colours, true),
@@ -110,20 +128,25 @@ export const remarkLines = (
 function lastLine(
   checks: readonly Check[],
   remarks: readonly Remark[],
-  colours: Paint,
+  colours: TextColours,
   caveat: string | undefined,
 ): string {
   const conclusion = conclusionOf(checks);
   const word = colours.bold(colours[COLOUR[conclusion]](conclusion));
-  return `${word}: ${countsText(checks, remarks)}${caveat === undefined ? '' : `; ${oneLine(caveat)}`}`;
+  return `${word}: ${countsText(checks, remarks)}${caveat === undefined ? '' : `; ${sanitizedLine(caveat)}`}`;
 }
 
 /**
  * Lists the required checks among `some` that have not passed, with one entry for each reason. Failures come first, and warnings have their
  * own lines.
  */
-function unpassedCheckLines(some: readonly Check[], all: readonly Check[], colours: Paint, isVerbose: boolean): readonly string[] {
-  const counts = new Set(countedChecks(all).filter(({ required, verdict }) => required && verdict !== 'held'));
+function unpassedCheckLines(
+  some: readonly Check[],
+  all: readonly Check[],
+  colours: TextColours,
+  isVerbose: boolean,
+): readonly string[] {
+  const counts = new Set(withoutSummaryClauses(all).filter(({ required, verdict }) => required && verdict !== 'held'));
   const groups = (['failed', 'error', 'not judged'] as const).flatMap((outcome) => {
     const names = new Map<string, string[]>();
     for (const check of some)
@@ -134,36 +157,38 @@ function unpassedCheckLines(some: readonly Check[], all: readonly Check[], colou
   const shown = isVerbose ? groups : groups.slice(0, MAX.reasons);
   const lines = shown.flatMap(({ outcome, why, names }) => {
     const first = isVerbose ? names : names.slice(0, MAX.names);
-    const more = first.length < names.length ? ` and ${grouped(names.length - first.length)} more` : '';
+    const more = first.length < names.length ? ` and ${formatNumber(names.length - first.length)} more` : '';
     const word = colours.bold((outcome === 'failed' ? colours.red : colours.yellow)(WORDS[outcome].padEnd(LABEL)));
     const text = `${first.join(', ')}${more}: ${why.replace(/^not judged: /, '')}`;
-    return wrapped(text, roomIn(colours, LABEL)).map((line, index) => `${index === 0 ? word : ' '.repeat(LABEL)}${line}`);
+    return wrapped(text, availableWidth(colours, LABEL)).map(
+      (line, index) => `${index === 0 ? word : ' '.repeat(LABEL)}${line}`,
+    );
   });
   const hidden = groups.length - shown.length;
-  if (hidden > 0) lines.push(`${' '.repeat(LABEL)}--verbose shows ${counted(hidden, 'more reason')}`);
+  if (hidden > 0) lines.push(`${' '.repeat(LABEL)}--verbose shows ${countWithNoun(hidden, 'more reason')}`);
   return lines.length === 0 ? [] : [...lines, ''];
 }
 
-function factLines(facts: readonly Fact[], colours: Paint, isVerbose: boolean): readonly string[] {
+function factLines(facts: readonly LabelledFact[], colours: TextColours, isVerbose: boolean): readonly string[] {
   const lines: string[] = [];
   const hidden: string[] = [];
   let last = '';
   const width = Math.max(LABEL, ...facts.map(([label]) => label.length + 2).filter((each) => each <= 2 * LABEL));
   for (const [label, text, shown] of facts) {
-    const own = labelled(
-      label === last ? '' : oneLine(label),
+    const own = withHangingLabel(
+      label === last ? '' : sanitizedLine(label),
       Math.max(width, label.length + 2),
-      wrapped(text, roomIn(colours, width)),
+      wrapped(text, availableWidth(colours, width)),
     );
     if (isVerbose || (shown === undefined ? lines.length + own.length <= MAX.factLines : shown === 'always')) {
       lines.push(...own);
       last = label;
-    } else hidden.push(oneLine(label).toLowerCase());
+    } else hidden.push(sanitizedLine(label).toLowerCase());
   }
   if (hidden.length === 0) return lines;
   const kinds = [...new Set(hidden)].slice(0, MAX.names).join(', ');
   return [
     ...lines,
-    colours.dim(`${'More'.padEnd(width)}--verbose shows ${counted(hidden.length, 'more note')}: ${kinds}`),
+    colours.dim(`${'More'.padEnd(width)}--verbose shows ${countWithNoun(hidden.length, 'more note')}: ${kinds}`),
   ];
 }

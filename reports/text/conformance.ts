@@ -8,15 +8,15 @@
 
 import type { CaseResult, ConformanceResult } from '../../properties/results/result.ts';
 import { ONLY_SHORT_RUN } from '../../properties/results/short-run.ts';
-import { counted, oneLine } from '../characters.ts';
+import { countWithNoun, sanitizedLine } from '../characters.ts';
 import { type Check, checksOf, conclusionOf } from '../checks.ts';
-import { clauseWhy } from '../conformance-checks.ts';
+import type { TextColours } from '../colours.ts';
+import { explainClauseVerdict } from '../conformance-checks.ts';
 import { outcomeOf } from '../explanation/index.ts';
-import type { Paint } from '../paint.ts';
-import { gapsWithoutWarning, remarksOf, rulesInDoubt } from '../remarks.ts';
-import { type Fact, framed } from './conclusion.ts';
-import { blindSpots, checksLeftByEarlyEnd, effectsFacts } from './effects-facts.ts';
-import { indented, labelled, packed, wrapped } from './layout.ts';
+import { gapsWithoutWarning, remarksOf, rulesNamedByRemarks } from '../remarks.ts';
+import { type LabelledFact, terminalReport } from './conclusion.ts';
+import { checksCutShort, effectsFacts, notSeenLines } from './effects-facts.ts';
+import { indented, joinedIntoLines, withHangingLabel, wrapped } from './layout.ts';
 import { isLogFile, partyCaveats, partyFacts } from './party.ts';
 import { isTestOfSink, suiteFacts } from './suite-facts.ts';
 
@@ -25,7 +25,7 @@ const REPLAYED = { held: 'FIXED', violated: 'STILL FAILS', inconclusive: 'DIVERG
 /** The width of the wrapped text beside a label. */
 const TEXT_WIDTH = 100;
 
-export function conformanceText(result: ConformanceResult, colours: Paint, isVerbose = false): string {
+export function conformanceText(result: ConformanceResult, colours: TextColours, isVerbose = false): string {
   const { cases, search, unseen, party } = result;
   const checks = checksOf({ kind: 'conformance', result });
   const remarks = remarksOf({ kind: 'conformance', result });
@@ -40,35 +40,47 @@ export function conformanceText(result: ConformanceResult, colours: Paint, isVer
     /** `unseen` says what a pass does not cover. */
     ...(search === undefined
       ? factsWithLabel(isTestOfSink(result) ? 'Not tested' : 'Not seen', gapsWithoutWarning(unseen, remarks))
-      : blindSpots(unseen, search, { hasFailed })),
+      : notSeenLines(unseen, search, { hasFailed })),
     ...factsWithLabel('Not reached', search?.unreached ?? []),
     ...factsWithLabel(
       'Skipped',
-      skipped.length === 0 ? [] : [`${counted(skipped.length, 'case')}; --verbose says which, and why`],
+      skipped.length === 0 ? [] : [`${countWithNoun(skipped.length, 'case')}; --verbose says which, and why`],
     ),
   ];
   const details = [
     ...(search === undefined ? [] : cases.flatMap((each) => unconfirmedRunLines(each, colours))),
     colours.bold('Clauses'),
-    ...indented(clauseLines(result, rulesInDoubt(remarks))),
+    ...indented(clauseLines(result, rulesNamedByRemarks(remarks))),
     ...(skipped.length === 0 ? [] : ['', colours.bold('Skipped')]),
     ...indented(skipped.flatMap(({ name, why }) => wrapped(`${name}: ${why}`))),
   ];
   const caveat = isReplay(result) ? REPLAYED[conclusion] : caveatOf(result, conclusion === 'held');
-  const unlisted = hasFailed ? checksLeftByEarlyEnd(result, checks) : [];
-  return framed({ checks, facts, remarks, unlisted, hasAllFacts: isLogFile(party), details, beside: caveat }, colours, isVerbose);
+  const unlisted = hasFailed ? checksCutShort(result, checks) : [];
+  return terminalReport(
+    {
+      checks,
+      facts,
+      remarks,
+      verboseOnlyChecks: unlisted,
+      showsAllFacts: isLogFile(party),
+      details,
+      verdictCaveat: caveat,
+    },
+    colours,
+    isVerbose,
+  );
 }
 
-function factsWithLabel(label: string, texts: readonly string[]): readonly Fact[] {
-  return texts.map((text): Fact => [label, text]);
+function factsWithLabel(label: string, texts: readonly string[]): readonly LabelledFact[] {
+  return texts.map((text): LabelledFact => [label, text]);
 }
 
-function factsOfShape(result: ConformanceResult): readonly Fact[] {
+function factsOfShape(result: ConformanceResult): readonly LabelledFact[] {
   if (result.party !== undefined) return partyFacts(result, result.party);
   return result.search === undefined ? suiteFacts(result) : effectsFacts(result, result.search);
 }
 
-function brokenClauseFacts(checks: readonly Check[]): readonly Fact[] {
+function brokenClauseFacts(checks: readonly Check[]): readonly LabelledFact[] {
   const broken = checks.filter((check) => check.suite === 'clauses' && outcomeOf(check) === 'failed');
   return broken.length === 0 ? [] : [['Broken', broken.map(({ name }) => name).join(', ')]];
 }
@@ -86,10 +98,10 @@ function caveatOf({ party, isShortRun }: ConformanceResult, hasPassed: boolean):
 }
 
 /** Under `test effects`, a case that has not failed has a schedule only if that schedule failed once, and not again. */
-function unconfirmedRunLines({ id, verdict, schedule }: CaseResult, colours: Paint): readonly string[] {
+function unconfirmedRunLines({ id, verdict, schedule }: CaseResult, colours: TextColours): readonly string[] {
   if (verdict.verdict === 'failed' || schedule.length === 0) return [];
-  const steps = schedule.flatMap(({ text }, index) => labelled(`${index + 1}`, 5, wrapped(text, TEXT_WIDTH)));
-  return [colours.bold(`The run that failed ${oneLine(id)} once`), ...indented(steps), ''];
+  const steps = schedule.flatMap(({ text }, index) => withHangingLabel(`${index + 1}`, 5, wrapped(text, TEXT_WIDTH)));
+  return [colours.bold(`The run that failed ${sanitizedLine(id)} once`), ...indented(steps), ''];
 }
 
 /** Lists each clause that has not passed with its reason, and then the ids of those that have. */
@@ -101,11 +113,11 @@ function clauseLines(result: ConformanceResult, inDoubt: ReadonlySet<string>): r
   return [
     ...['failed', 'could not run', 'not applicable'].flatMap((verdict) =>
       withVerdict(verdict).flatMap((each) => {
-        const text = `${oneLine(each.clause)} ${each.level}: ${clauseWhy(each, result)}`;
-        return labelled(verdict, 16, wrapped(text, TEXT_WIDTH));
+        const text = `${sanitizedLine(each.clause)} ${each.level}: ${explainClauseVerdict(each, result)}`;
+        return withHangingLabel(verdict, 16, wrapped(text, TEXT_WIDTH));
       }),
     ),
-    ...labelled('with a warning', 16, packed(warned, ' ', TEXT_WIDTH)),
-    ...labelled('kept', 16, packed(kept, ' ', TEXT_WIDTH)),
+    ...withHangingLabel('with a warning', 16, joinedIntoLines(warned, ' ', TEXT_WIDTH)),
+    ...withHangingLabel('kept', 16, joinedIntoLines(kept, ' ', TEXT_WIDTH)),
   ];
 }

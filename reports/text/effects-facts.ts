@@ -4,10 +4,10 @@
  * and those that `ran`.
  */
 import { type ConformanceResult, type FaultSearchResult, LEVEL_IDS } from '../../properties/results/result.ts';
-import { counted, grouped } from '../characters.ts';
+import { countWithNoun, formatNumber } from '../characters.ts';
 import type { Check } from '../check.ts';
-import type { Fact } from './conclusion.ts';
-import { lengthText } from './moment.ts';
+import type { LabelledFact } from './conclusion.ts';
+import { elapsedTimeText } from './moment.ts';
 
 type Level = FaultSearchResult['levels'][number];
 
@@ -17,7 +17,10 @@ const CAN_PREPARE = {
   mitigation: 'mitigation only: it cannot hold an effect and release it',
 } as const;
 
-export function effectsFacts({ target, profile }: ConformanceResult, search: FaultSearchResult): readonly Fact[] {
+export function effectsFacts(
+  { target, profile }: ConformanceResult,
+  search: FaultSearchResult,
+): readonly LabelledFact[] {
   /** `subject` is the kind of target, such as `program`, `service` or `MCP server`. */
   const { subject, isContained: isCutOffFromNetwork, isReplay, levels, time } = search;
   const article = /^([aeiou]|MCP)/.test(subject) ? 'an' : 'a';
@@ -28,15 +31,15 @@ export function effectsFacts({ target, profile }: ConformanceResult, search: Fau
   return [
     ['Target', `${target}: ${article} ${subject}, ${isCutOffFromNetwork ? '' : 'not '}contained`],
     ...(time === undefined ? [] : [['Time', timeText(time)] as const]),
-    ...levelsWithFaults.map((level): Fact => ['Schedules', levelText(level, search)]),
-    ...(search.edges ?? []).map((edge): Fact => ['Edge', edgeText(edge), 'always']),
+    ...levelsWithFaults.map((level): LabelledFact => ['Schedules', levelText(level, search)]),
+    ...(search.edges ?? []).map((edge): LabelledFact => ['Edge', edgeText(edge), 'always']),
     ...(hasProfile ? [['Profile', CAN_PREPARE[profile]] as const] : []),
   ];
 }
 
 /** The horizon is how long the harness watches the program after the last fault. */
 function timeText({ mode, horizonMs, why }: NonNullable<FaultSearchResult['time']>): string {
-  const length = lengthText(horizonMs, { clock: 'calendar' });
+  const length = elapsedTimeText(horizonMs, { clock: 'calendar' });
   if (mode === 'virtual') return `virtual, with a horizon of ${length}`;
   return `real, since ${why}. The harness waited ${length} after a fault in the background (limits.repairMs)`;
 }
@@ -44,12 +47,12 @@ function timeText({ mode, horizonMs, why }: NonNullable<FaultSearchResult['time'
 function levelText(level: Level, search: FaultSearchResult): string {
   const { faults, possible, planned, ran, failed, notJudged, notReached } = level;
   const parts = [
-    `${grouped(ran)} of ${grouped(possible)} run${planned < possible ? ` (${whyNotAllPlanned(level, search)})` : ''}`,
-    `${grouped(failed)} failed`,
-    ...(notJudged === 0 ? [] : [`${grouped(notJudged)} not judged`]),
-    ...(notReached === 0 ? [] : [`${grouped(notReached)} not reached`]),
+    `${formatNumber(ran)} of ${formatNumber(possible)} run${planned < possible ? ` (${whyNotAllPlanned(level, search)})` : ''}`,
+    `${formatNumber(failed)} failed`,
+    ...(notJudged === 0 ? [] : [`${formatNumber(notJudged)} not judged`]),
+    ...(notReached === 0 ? [] : [`${formatNumber(notReached)} not reached`]),
   ];
-  return `${counted(faults, 'fault')}: ${parts.join(', ')}`;
+  return `${countWithNoun(faults, 'fault')}: ${parts.join(', ')}`;
 }
 
 /** There are too many schedules with more faults than this, so the search only draws samples of them. */
@@ -67,7 +70,7 @@ const MAX_MESSAGES = 4;
 function edgeText({ action, from, to, messages, schedules }: NonNullable<FaultSearchResult['edges']>[number]): string {
   const more = messages.length > MAX_MESSAGES ? `, and ${messages.length - MAX_MESSAGES} more` : '';
   const shown = `${messages.slice(0, MAX_MESSAGES).join('; ')}${more}`;
-  return `${action}: ${from} > ${to}, ${counted(schedules, 'fault')}: ${shown}`;
+  return `${action}: ${from} > ${to}, ${countWithNoun(schedules, 'fault')}: ${shown}`;
 }
 
 /** The records of releases up to 0.6 do not say which blind spots are general, so the first few are shown. */
@@ -77,11 +80,11 @@ const MAX_BLIND_SPOTS = 3;
  * The blind spots (`unseen`) say what a pass does not cover, the most important first. Without --verbose, they are left
  * out after a failure, and so are the general ones, which are limits of the method itself.
  */
-export function blindSpots(
+export function notSeenLines(
   unseen: readonly string[],
   { isReplay, levels, notSeen }: FaultSearchResult,
   { hasFailed }: { readonly hasFailed: boolean },
-): readonly Fact[] {
+): readonly LabelledFact[] {
   const hasInjectedFault = levels.some(({ faults, ran }) => faults > 0 && ran > 0);
   if (isReplay || !hasInjectedFault) return [];
   const isGeneral = (place: number) => notSeen?.[place]?.isGeneral ?? place >= MAX_BLIND_SPOTS;
@@ -92,7 +95,7 @@ export function blindSpots(
  * The checks that have no verdict only because the search ended early, which its count of schedules shows already. Each
  * level has a case (`LEVEL_IDS`) that says why the level was cut short, and those checks quote that reason.
  */
-export function checksLeftByEarlyEnd({ search, cases }: ConformanceResult, checks: readonly Check[]): readonly Check[] {
+export function checksCutShort({ search, cases }: ConformanceResult, checks: readonly Check[]): readonly Check[] {
   const cutShort = (search?.levels ?? []).filter(({ ran, planned, notJudged }) => ran < planned && notJudged === 0);
   const levelCases = cases.filter(({ id }) => cutShort.some(({ faults }) => LEVEL_IDS[faults] === id));
   const reasons = levelCases.flatMap(({ verdict }) => (verdict.verdict === 'could not run' ? verdict.why : []));

@@ -3,8 +3,8 @@
  * as a note, and fails nothing. `explain` finds its harm and its key steps.
  */
 import type { Check, Evidence } from '../check.ts';
+import type { TextColours } from '../colours.ts';
 import { explain } from '../explanation/index.ts';
-import type { Paint } from '../paint.ts';
 import { noteLines } from './failure.ts';
 
 const TITLES: ReadonlyMap<string, string> = new Map([
@@ -16,10 +16,10 @@ const TITLES: ReadonlyMap<string, string> = new Map([
 const MAX_RUNS = 3;
 
 /** The worst harm comes first. `excuseOf`: why a property is not required, if that is known. */
-export function excusedLines(
+export function unrequiredViolationLines(
   checks: readonly Check[],
   excuseOf: (property: string) => string | null | undefined,
-  colours: Paint,
+  colours: TextColours,
   isVerbose: boolean,
 ): readonly string[] {
   const worstFirst = checks

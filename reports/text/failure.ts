@@ -5,33 +5,37 @@
 
 import type { FailureSummary } from '../../properties/results/result.ts';
 import { type PrintedStep, placeOf } from '../../properties/results/timeline-steps.ts';
-import { counted, grouped, oneLine } from '../characters.ts';
+import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
 import type { Evidence } from '../check.ts';
+import { availableWidth, type TextColours } from '../colours.ts';
 import { evidenceOfFailure } from '../evidence.ts';
 import { type Cause, type Explanation, explain } from '../explanation/index.ts';
-import { type Paint, roomIn } from '../paint.ts';
-import { indented, labelled, wrapped } from './layout.ts';
+import { indented, withHangingLabel, wrapped } from './layout.ts';
 
 /** The width of the column of labels, such as `Cause`. */
 const LABEL = 8;
 /** A longer step overflows its column, and does not widen the other lines. */
 const WIDEST_COLUMN = 100;
-const widthOf = (colours: Paint): number => roomIn(colours, 0, 120);
+const widthOf = (colours: TextColours): number => availableWidth(colours, 0, 120);
 /** These limits apply without --verbose. */
 const MAX = { causes: 3, headlines: 10, seen: 3, rules: 8, names: 6 };
 
-const field = (colours: Paint, label: string, text: string | null): readonly string[] =>
+const field = (colours: TextColours, label: string, text: string | null): readonly string[] =>
   text === null
     ? []
-    : labelled(oneLine(label), Math.max(LABEL, label.length + 1), wrapped(text, widthOf(colours) - LABEL - 2));
+    : withHangingLabel(
+        sanitizedLine(label),
+        Math.max(LABEL, label.length + 1),
+        wrapped(text, widthOf(colours) - LABEL - 2),
+      );
 
 const some = (items: readonly string[], max: number, isVerbose: boolean): string =>
   isVerbose || items.length <= max
     ? items.join(', ')
-    : `${items.slice(0, max).join(', ')} and ${grouped(items.length - max)} more`;
+    : `${items.slice(0, max).join(', ')} and ${formatNumber(items.length - max)} more`;
 
-function headline({ harm, rules }: Explanation, colours: Paint, isVerbose: boolean): readonly string[] {
-  const ids = oneLine(`(${some(rules, MAX.rules, isVerbose)})`);
+function headline({ harm, rules }: Explanation, colours: TextColours, isVerbose: boolean): readonly string[] {
+  const ids = sanitizedLine(`(${some(rules, MAX.rules, isVerbose)})`);
   const words = wrapped(harm, widthOf(colours) - 6);
   const lines = words.map(colours.bold);
   const isBeside = words.length > 0 && (words.at(-1)?.length ?? 0) + ids.length + 8 <= widthOf(colours);
@@ -44,28 +48,30 @@ function headline({ harm, rules }: Explanation, colours: Paint, isVerbose: boole
 /** `beside`: a second column, with one text for each step. No line is wrapped then, so that the columns stay apart. */
 export function stepLines(
   steps: readonly (Pick<PrintedStep, 'text' | 'isMarked' | 'statement'> & { readonly number: number | undefined })[],
-  colours: Paint,
+  colours: TextColours,
   beside?: SecondColumn,
 ): readonly string[] {
   const margin = String(steps.findLast(({ number }) => number !== undefined)?.number).length + 4;
   const leftWidths =
     beside === undefined
       ? []
-      : [beside.titles[0], ...steps.map(({ text }) => text)].map((text) => oneLine(text).length);
+      : [beside.titles[0], ...steps.map(({ text }) => text)].map((text) => sanitizedLine(text).length);
   const leftWidth = Math.max(0, ...leftWidths.filter((width) => width <= WIDEST_COLUMN));
   const inColumns = (left: string, right = ''): string =>
-    `${oneLine(left).padEnd(leftWidth)}  ${oneLine(right)}`.trimEnd();
+    `${sanitizedLine(left).padEnd(leftWidth)}  ${sanitizedLine(right)}`.trimEnd();
   const statementLines = statementLayout(steps, widthOf(colours) - margin);
   const wrappedStep = ({ text, statement }: Pick<PrintedStep, 'text' | 'statement'>): readonly string[] =>
     statement === undefined ? wrapped(text, widthOf(colours) - margin) : statementLines(statement);
   const lines = steps.flatMap(({ number, isMarked, ...step }, index) =>
-    labelled(
+    withHangingLabel(
       `${isMarked ? '>' : ' '} ${String(number ?? '').padStart(margin - 4)}`,
       margin,
       beside === undefined ? wrappedStep(step) : [inColumns(step.text, beside.texts[index])],
     ).map((line) => (isMarked ? colours.bold(line) : line)),
   );
-  return beside === undefined ? lines : [...labelled('', margin, [colours.dim(inColumns(...beside.titles))]), ...lines];
+  return beside === undefined
+    ? lines
+    : [...withHangingLabel('', margin, [colours.dim(inColumns(...beside.titles))]), ...lines];
 }
 
 type Statement = NonNullable<PrintedStep['statement']>;
@@ -83,13 +89,13 @@ const shortPlace = (place: string): string => (place.length > LONGEST_PLACE ? pl
 function statementLayout(steps: readonly Pick<PrintedStep, 'statement'>[], width: number) {
   const statements = steps.flatMap(({ statement }) => statement ?? []);
   const widthOfColumn = (texts: readonly string[]): number =>
-    texts.reduce((most, text) => (text === '' ? most : Math.max(most, oneLine(text).length + 2)), 0);
+    texts.reduce((most, text) => (text === '' ? most : Math.max(most, sanitizedLine(text).length + 2)), 0);
   const senderWidth = widthOfColumn(statements.map(({ sender }) => sender));
   const placeWidth = widthOfColumn(statements.map(({ place }) => shortPlace(place)));
   const room = Math.max(LEAST_ROOM_OF_STATEMENT, width - senderWidth - placeWidth);
   return ({ sender, place, text }: Statement): readonly string[] =>
-    labelled(
-      oneLine(sender).padEnd(senderWidth) + oneLine(shortPlace(place)),
+    withHangingLabel(
+      sanitizedLine(sender).padEnd(senderWidth) + sanitizedLine(shortPlace(place)),
       senderWidth + placeWidth,
       wrapped(text, room),
     );
@@ -101,19 +107,19 @@ interface SecondColumn {
 }
 
 /** Every step of a failure, and nothing else. */
-export const runLines = (failure: FailureSummary, colours: Paint): readonly string[] =>
+export const failureStepLines = (failure: FailureSummary, colours: TextColours): readonly string[] =>
   stepLines(explain(evidenceOfFailure(failure)).steps, colours);
 
 /** A run that is no failure, and so has no cause and no fix. */
 export function noteLines(
   title: string,
   explanation: Explanation,
-  colours: Paint,
+  colours: TextColours,
   isVerbose: boolean,
 ): readonly string[] {
   const { harm, steps, keySteps, seen } = explanation;
   return [
-    ...labelled('Note', LABEL + 1, wrapped(title, widthOf(colours) - LABEL - 1)).map(colours.yellow),
+    ...withHangingLabel('Note', LABEL + 1, wrapped(title, widthOf(colours) - LABEL - 1)).map(colours.yellow),
     ...stepLines(isVerbose ? steps : keySteps, colours),
     ...indented([...seen.flatMap((text) => field(colours, 'Seen', text)), ...field(colours, 'Harm', harm)]),
   ];
@@ -128,16 +134,20 @@ export function codeFrameLines(frame: NonNullable<Explanation['codeFrame']>): re
     const number = frame.firstLine + index;
     return `${number === frame.line ? '>' : ' '} ${String(number).padStart(digits)} | ${line.slice(indentation)}`;
   });
-  return [placeOf(frame), ...numbered].map((line) => oneLine(line).trimEnd());
+  return [placeOf(frame), ...numbered].map((line) => sanitizedLine(line).trimEnd());
 }
 
 /** Prints the body of a failure: its steps, its code, the cause, the fix and the notes. The headline and the replay are left to the caller. */
-export function findingLines(explanation: Explanation, colours: Paint, isVerbose: boolean): readonly string[] {
+export function failureBodyLines(
+  explanation: Explanation,
+  colours: TextColours,
+  isVerbose: boolean,
+): readonly string[] {
   const { steps, keySteps, cause, fix, seen, notes, codeFrame } = explanation;
   return [
     ...stepLines(isVerbose ? steps : keySteps, colours),
     ...indented([
-      ...(codeFrame === undefined ? [] : labelled('Code', LABEL, codeFrameLines(codeFrame))),
+      ...(codeFrame === undefined ? [] : withHangingLabel('Code', LABEL, codeFrameLines(codeFrame))),
       ...field(colours, 'Cause', cause),
       ...field(colours, 'Fix', fix),
       ...seen
@@ -151,31 +161,33 @@ export function findingLines(explanation: Explanation, colours: Paint, isVerbose
 /** `more`: lines about the other failures of the same cause. */
 export function explanationLines(
   explanation: Explanation,
-  colours: Paint,
+  colours: TextColours,
   isVerbose = false,
   more: readonly string[] = [],
 ): readonly string[] {
   const { steps, keySteps, seen, replay } = explanation;
   const hidden = [
-    ...(!isVerbose && keySteps.length < steps.length ? [counted(steps.length - keySteps.length, 'more step')] : []),
-    ...(!isVerbose && seen.length > MAX.seen ? [counted(seen.length - MAX.seen, 'more observation')] : []),
+    ...(!isVerbose && keySteps.length < steps.length
+      ? [countWithNoun(steps.length - keySteps.length, 'more step')]
+      : []),
+    ...(!isVerbose && seen.length > MAX.seen ? [countWithNoun(seen.length - MAX.seen, 'more observation')] : []),
   ];
   return [
     ...headline(explanation, colours, isVerbose),
-    ...findingLines(explanation, colours, isVerbose),
+    ...failureBodyLines(explanation, colours, isVerbose),
     ...indented([
       ...more,
       ...(hidden.length === 0 ? [] : field(colours, 'More', `--verbose shows ${hidden.join(' and ')}`)),
-      ...labelled('Replay', LABEL, [colours.cyan(oneLine(replay))]),
+      ...withHangingLabel('Replay', LABEL, [colours.cyan(sanitizedLine(replay))]),
     ]),
   ];
 }
 
-export const evidenceLines = (evidence: Evidence, colours: Paint): readonly string[] =>
+export const evidenceLines = (evidence: Evidence, colours: TextColours): readonly string[] =>
   explanationLines(explain(evidence), colours);
 
 /** Prints each cause, followed by an empty line. Without --verbose, the later causes get only their headlines. */
-export function causeLines(causes: readonly Cause[], colours: Paint, isVerbose: boolean): readonly string[] {
+export function causeLines(causes: readonly Cause[], colours: TextColours, isVerbose: boolean): readonly string[] {
   const whole = isVerbose ? causes : causes.slice(0, MAX.causes);
   const rest = causes.slice(whole.length);
   const blocks = whole.map((cause) => [
@@ -190,7 +202,7 @@ export function causeLines(causes: readonly Cause[], colours: Paint, isVerbose: 
   return [
     ...blocks.flat(),
     ...rest.slice(0, MAX.headlines).flatMap(({ example }) => headline(example.explanation, colours, false)),
-    ...(rest.length === 0 ? [] : [`      --verbose explains ${counted(rest.length, 'more cause')}`, '']),
+    ...(rest.length === 0 ? [] : [`      --verbose explains ${countWithNoun(rest.length, 'more cause')}`, '']),
   ];
 }
 
@@ -201,7 +213,8 @@ function otherFailuresText({ example, others }: Cause, isVerbose: boolean): stri
   const names = others.map(({ check, evidence: { id, label } }) =>
     check.suite === 'cases' ? check.name : check.suite === 'schedules' ? `schedule ${id}` : label,
   );
-  const lead = more === 0 ? 'the same in' : `${grouped(more)} more ${more === 1 ? 'fails' : 'fail'} in the same way:`;
+  const lead =
+    more === 0 ? 'the same in' : `${formatNumber(more)} more ${more === 1 ? 'fails' : 'fail'} in the same way:`;
   /** One schedule of `test effects` may do several harms. */
   const harms = new Set(others.flatMap(({ evidence }) => evidence.finding?.harm ?? []));
   harms.delete(example.evidence.finding?.harm ?? '');
@@ -210,8 +223,8 @@ function otherFailuresText({ example, others }: Cause, isVerbose: boolean): stri
 }
 
 /** The harm of a counterexample that is found during the run. The result has the shortest schedule. */
-export function earlyFailureText(failure: FailureSummary, colours: Paint): string {
+export function earlyFailureText(failure: FailureSummary, colours: TextColours): string {
   const { harm } = explain(evidenceOfFailure(failure));
   const found = colours.bold(colours.red(`${failure.property} violated`));
-  return `${found} in run ${grouped(failure.run ?? 0)}: ${oneLine(harm)}; looking for a shorter schedule`;
+  return `${found} in run ${formatNumber(failure.run ?? 0)}: ${sanitizedLine(harm)}; looking for a shorter schedule`;
 }

@@ -9,14 +9,14 @@
 import type {
   FindingResult,
   FindingsResult,
-  NeighboursResult,
+  ReadingPairsResult,
   ReviewEvidence,
   ReviewIssue,
 } from '../../properties/results/findings.ts';
-import { counted, grouped } from '../characters.ts';
+import { countWithNoun, formatNumber } from '../characters.ts';
+import { NO_COLOURS, verdictText } from '../colours.ts';
 import { findingsChecks } from '../findings-checks.ts';
-import { PLAIN, verdictText } from '../paint.ts';
-import { runLines } from './failure.ts';
+import { failureStepLines } from './failure.ts';
 import { BASIS, FURTHER_QUESTIONS, NITS, PITFALLS, RECOMMENDED_DRAFT } from './review-notes.ts';
 
 const list = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
@@ -87,7 +87,7 @@ function issueParagraphs(issue: ReviewIssue, number: number): readonly string[] 
 
 const runBlocks = ({ command, run }: ReviewEvidence): readonly string[] => [
   block('sh', [command]),
-  run === null ? '**The search has found no such run.**' : block('text', runLines(run, PLAIN)),
+  run === null ? '**The search has found no such run.**' : block('text', failureStepLines(run, NO_COLOURS)),
 ];
 
 function repairWords({ repairCommand, repair, states }: ReviewEvidence): string {
@@ -96,7 +96,7 @@ function repairWords({ repairCommand, repair, states }: ReviewEvidence): string 
     violated: '**still finds such a run**',
     'not judged': '**has no verdict**',
   }[repair];
-  return `\`${repairCommand}\` ${outcome} in ${counted(states, 'state')}.`;
+  return `\`${repairCommand}\` ${outcome} in ${countWithNoun(states, 'state')}.`;
 }
 
 function pitfallTable(findings: readonly FindingResult[]): string {
@@ -115,8 +115,8 @@ function allRepairs(): readonly string[] {
 }
 
 /** Reports the search for violations that need two literal readings of the text together. */
-function pairs({ readings, searches, found }: NeighboursResult): readonly string[] {
-  const lead = `We also tried ${readings.length} literal readings alone and in pairs, in ${grouped(searches)} bounded searches.`;
+function pairs({ readings, searches, found }: ReadingPairsResult): readonly string[] {
+  const lead = `We also tried ${readings.length} literal readings alone and in pairs, in ${formatNumber(searches)} bounded searches.`;
   if (found.length === 0) return [`${lead} No pair breaks more than its two readings do alone.`];
   const items = found.map(
     ({ readings: pair, property }) => `${pair.map((each) => `\`${each}\``).join(' with ')} breaks ${property}.`,

@@ -2,7 +2,7 @@
  * Has the helpers that indent, wrap, label and shorten the lines of all terminal reports. They work on lists of lines. `joinedIntoLines` and `wrapped`
  * also escape control characters (`sanitizedLine`), since a text may come from a tested program.
  */
-import { oneLine } from '../characters.ts';
+import { sanitizedLine } from '../characters.ts';
 
 const WIDTH = 110;
 
@@ -11,10 +11,10 @@ export function indented(lines: readonly string[], by: string = '  '): readonly 
 }
 
 /** Joins items with a separator and breaks lines only between items. */
-export function packed(items: readonly string[], separator: string, width: number = WIDTH): readonly string[] {
+export function joinedIntoLines(items: readonly string[], separator: string, width: number = WIDTH): readonly string[] {
   const lines: string[] = [];
   let line = '';
-  for (const [index, item] of items.map(oneLine).entries()) {
+  for (const [index, item] of items.map(sanitizedLine).entries()) {
     const piece = index === items.length - 1 ? item : `${item}${separator}`;
     if (line !== '' && line.length + piece.trimEnd().length > width) {
       lines.push(line.trimEnd());
@@ -26,7 +26,7 @@ export function packed(items: readonly string[], separator: string, width: numbe
 }
 
 /** Lines after a label; the second and later ones are indented to match the first. */
-export function labelled(label: string, width: number, lines: readonly string[]): readonly string[] {
+export function withHangingLabel(label: string, width: number, lines: readonly string[]): readonly string[] {
   return lines.map((line, index) => `${(index === 0 ? label : '').padEnd(width)}${line}`);
 }
 
@@ -34,7 +34,7 @@ export function labelled(label: string, width: number, lines: readonly string[])
  * All items if they need at most `budget` lines; otherwise the first few, a line with the number of omitted items, and
  * the last few.
  */
-export function elided(
+export function withMiddleOmitted(
   items: readonly string[],
   budget: number,
   missing: (count: number) => string,
@@ -46,4 +46,5 @@ export function elided(
 }
 
 /** A text on as many lines as it needs; nothing is cut. */
-export const wrapped = (text: string, width: number = WIDTH): readonly string[] => packed(text.split(' '), ' ', width);
+export const wrapped = (text: string, width: number = WIDTH): readonly string[] =>
+  joinedIntoLines(text.split(' '), ' ', width);

@@ -4,36 +4,38 @@
  */
 import type { LintFinding } from '../../properties/lint/finding.ts';
 import type { LintResult } from '../../properties/results/result.ts';
-import { grouped, oneLine } from '../characters.ts';
-import { isRefused } from '../checks.ts';
-import type { Paint } from '../paint.ts';
-import { indented, labelled } from './layout.ts';
+import { formatNumber, sanitizedLine } from '../characters.ts';
+import { hasMustFinding } from '../checks.ts';
+import type { TextColours } from '../colours.ts';
+import { indented, withHangingLabel } from './layout.ts';
 
 /** The width of the column with the levels. */
 const LABEL = 8;
 
-export function lintText(result: LintResult, colours: Paint): string {
+export function lintText(result: LintResult, colours: TextColours): string {
   return lintLines(result, colours).join('\n');
 }
 
-export function lintLines(result: LintResult, colours: Paint): readonly string[] {
+export function lintLines(result: LintResult, colours: TextColours): readonly string[] {
   const { file, findings } = result;
-  const verdict = isRefused(result) ? colours.red('refused') : colours.green('accepted');
+  const verdict = hasMustFinding(result) ? colours.red('refused') : colours.green('accepted');
   const musts = findings.filter(({ level }) => level === 'MUST').length;
   const counts =
-    findings.length === 0 ? 'no findings' : `${grouped(musts)} MUST, ${grouped(findings.length - musts)} SHOULD`;
+    findings.length === 0
+      ? 'no findings'
+      : `${formatNumber(musts)} MUST, ${formatNumber(findings.length - musts)} SHOULD`;
   return [
-    `${colours.bold(oneLine(file))}: ${verdict} ${colours.dim(`(${counts})`)}`,
+    `${colours.bold(sanitizedLine(file))}: ${verdict} ${colours.dim(`(${counts})`)}`,
     ...findings.flatMap((finding) => indented(findingLines(finding, colours))),
   ];
 }
 
-function findingLines(finding: LintFinding, colours: Paint): readonly string[] {
+function findingLines(finding: LintFinding, colours: TextColours): readonly string[] {
   const { rule, clauses, level, pointer, message, remedy } = finding;
   const brush = level === 'MUST' ? colours.red : colours.yellow;
-  const place = pointer === '' ? 'the whole document' : oneLine(pointer);
+  const place = pointer === '' ? 'the whole document' : sanitizedLine(pointer);
   return [
-    `${brush(level.padEnd(LABEL))}${colours.bold(oneLine(rule))} at ${place} ${colours.dim(`(${oneLine(clauses.join(', '))})`)}`,
-    ...labelled('', LABEL, [oneLine(message), oneLine(remedy)]),
+    `${brush(level.padEnd(LABEL))}${colours.bold(sanitizedLine(rule))} at ${place} ${colours.dim(`(${sanitizedLine(clauses.join(', '))})`)}`,
+    ...withHangingLabel('', LABEL, [sanitizedLine(message), sanitizedLine(remedy)]),
   ];
 }

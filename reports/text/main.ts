@@ -4,43 +4,53 @@
  * --verbose, it is a report like any other.
  */
 import type { MainResult, PlanSearch } from '../../properties/results/main-result.ts';
-import { counted, grouped } from '../characters.ts';
-import { checksOf, conclusionOf, isRefused } from '../checks.ts';
-import { type Paint, verdictText } from '../paint.ts';
-import { planChecks } from '../plan-checks.ts';
+import { countWithNoun, formatNumber } from '../characters.ts';
+import { checksOf, conclusionOf, hasMustFinding } from '../checks.ts';
+import { type TextColours, verdictText } from '../colours.ts';
+import { faultPlanChecks } from '../plan-checks.ts';
 import { campaignFacts, campaignLines } from './campaign.ts';
-import { conclusionLines, type Fact, framed } from './conclusion.ts';
-import { runLines } from './failure.ts';
-import { indented, labelled, wrapped } from './layout.ts';
+import { conclusionLines, type LabelledFact, terminalReport } from './conclusion.ts';
+import { failureStepLines } from './failure.ts';
+import { indented, withHangingLabel, wrapped } from './layout.ts';
 import { lintLines } from './lint.ts';
 import { mutantLines } from './mutants.ts';
 
-export function mainText(result: MainResult, colours: Paint, isVerbose = false): string {
+export function mainText(result: MainResult, colours: TextColours, isVerbose = false): string {
   const { lint, campaign, mutants, proofs = [] } = result;
-  const facts: readonly Fact[] = [
+  const facts: readonly LabelledFact[] = [
     ...campaignFacts(campaign),
-    ...planChecks(result.fastCheck).map(
-      ({ name, verdict }): Fact => ['fast-check', `${name}: ${verdictText(verdict)}`],
+    ...faultPlanChecks(result.fastCheck).map(
+      ({ name, verdict }): LabelledFact => ['fast-check', `${name}: ${verdictText(verdict)}`],
     ),
     ...proofs.map(
-      ({ properties }): Fact => ['Proofs', properties.map((each) => `${each.property} ${each.verdict}`).join(', ')],
+      ({ properties }): LabelledFact => [
+        'Proofs',
+        properties.map((each) => `${each.property} ${each.verdict}`).join(', '),
+      ],
     ),
-    ['Documents', lint.map((each) => `${each.file} is ${isRefused(each) ? 'refused' : 'accepted'}`).join(', ')],
+    ['Documents', lint.map((each) => `${each.file} is ${hasMustFinding(each) ? 'refused' : 'accepted'}`).join(', ')],
     ['Mutations', mutants.map(({ mutation, outcome, title }) => `${mutation} (${title}) ${outcome}`).join('; ')],
   ];
   const checks = checksOf({ kind: 'main', result });
   if (!isVerbose && conclusionOf(checks) === 'held')
     return [...introduction(result, colours), ...conclusionLines(checks, colours)].join('\n');
-  return framed({ checks, facts, hasAllFacts: true, details: mainLines(result, colours) }, colours, isVerbose);
+  return terminalReport(
+    { checks, facts, showsAllFacts: true, details: mainLines(result, colours) },
+    colours,
+    isVerbose,
+  );
 }
 
 /** A violation shows at the end of its run, so the introduction has only so many of the last steps. */
 const STEPS_IN_INTRODUCTION = 9;
 
-function introduction({ campaign, mutants, fastCheck, proofs = [], defect }: MainResult, colours: Paint): readonly string[] {
+function introduction(
+  { campaign, mutants, fastCheck, proofs = [], defect }: MainResult,
+  colours: TextColours,
+): readonly string[] {
   /** `references` are fast-check's searches of the correct models, and `plantedBugs` those of the mutants. */
   const { claims = [], references = [], plantedBugs = [] } = fastCheck ?? {};
-  const paragraph = (label: string, text: string): readonly string[] => labelled(label, 9, wrapped(text, 104));
+  const paragraph = (label: string, text: string): readonly string[] => withHangingLabel(label, 9, wrapped(text, 104));
   const claimLines = claims.map(({ property, name, statement }) => {
     const searched = references.filter(({ properties }) => properties.includes(property));
     const proved = proofs.flatMap(({ properties }) => properties.filter((each) => each.property === property));
@@ -61,7 +71,7 @@ function introduction({ campaign, mutants, fastCheck, proofs = [], defect }: Mai
     '',
     ...paragraph(
       'passed',
-      `under ${grouped(plans)} plans of crashes, timeouts and partitions that fast-check drew. The protocol also kept all its properties in ${grouped(campaign.runs)} simulated runs from seed ${campaign.seed}.`,
+      `under ${formatNumber(plans)} plans of crashes, timeouts and partitions that fast-check drew. The protocol also kept all its properties in ${formatNumber(campaign.runs)} simulated runs from seed ${campaign.seed}.`,
     ),
     ...paragraph(
       'proved',
@@ -90,30 +100,33 @@ function planLines(search: PlanSearch | undefined, mostSteps = Number.POSITIVE_I
   return [
     `For ${search.draft}, fast-check has shrunk the faults to this plan:`,
     ...indented(plan.map((entry) => JSON.stringify(entry))),
-    ...(steps.length > mostSteps ? [`  (${counted(steps.length - mostSteps, 'earlier step')})`] : []),
+    ...(steps.length > mostSteps ? [`  (${countWithNoun(steps.length - mostSteps, 'earlier step')})`] : []),
     ...steps.slice(-mostSteps),
   ];
 }
 
-function defectLines(defect: MainResult['defect'], colours: Paint): readonly string[] {
+function defectLines(defect: MainResult['defect'], colours: TextColours): readonly string[] {
   if (defect === undefined || defect.run === null) return [];
   return [
     '',
     colours.bold(
       'Read literally, the draft has defects. In three places it tells a child whose ABORT has lost to commit:',
     ),
-    ...runLines(defect.run, colours),
+    ...failureStepLines(defect.run, colours),
     'Nothing crashed, and the invoice is booked but not paid. No defect refutes Theorem 1: this run breaks its',
     "premise that a child posts only after reading COMMIT. The draft's pseudocode has the rule right.",
   ];
 }
 
-function mainLines({ lint, campaign, mutants, fastCheck, defect }: MainResult, colours: Paint): readonly string[] {
+function mainLines(
+  { lint, campaign, mutants, fastCheck, defect }: MainResult,
+  colours: TextColours,
+): readonly string[] {
   return [
     colours.bold('Documents'),
     ...lint.flatMap((each) => {
       const [title = '', ...findings] = lintLines(each, colours);
-      const expected = isRefused(each) === (each.expected === 'refused');
+      const expected = hasMustFinding(each) === (each.expected === 'refused');
       const remark = expected ? colours.green('as expected') : colours.red(`violated, should be ${each.expected}`);
       return indented([`${title}: ${remark}`, ...findings]);
     }),

@@ -2,7 +2,7 @@
  * Formats times and durations for reports, without reading a clock or a time zone. A `calendar` time is in ms since 1970, and is shown in UTC.
  * A `counter` time counts from 0, as in a simulated run, and is shown in ms.
  */
-import { counted, grouped } from '../characters.ts';
+import { countWithNoun, formatNumber } from '../characters.ts';
 
 const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000];
 
@@ -14,7 +14,7 @@ export interface ReportClock {
 
 /** `02:14:07`, with the date if it is another day than that of the reader; `1,500 ms` of a journal that counts from 0. */
 export function timeText(ms: number, { at, clock }: ReportClock): string {
-  if (clock === 'counter') return `${grouped(ms)} ms`;
+  if (clock === 'counter') return `${formatNumber(ms)} ms`;
   const isSameDay = Math.floor(ms / DAY) === Math.floor(at / DAY);
   const time = [(ms % DAY) / HOUR, (ms % HOUR) / MINUTE, (ms % MINUTE) / SECOND].map((each) =>
     padded(Math.floor(each)),
@@ -42,18 +42,18 @@ export const nowText = (clock: ReportClock): string =>
   clock.clock === 'calendar' ? `${dateText(clock.at)} ${timeText(clock.at, clock)} UTC` : timeText(clock.at, clock);
 
 /** `47 min`, `3 h 5 min`, `12 days`. */
-export function lengthText(ms: number, { clock }: Pick<ReportClock, 'clock'>): string {
-  if (clock === 'counter') return `${grouped(ms)} ms`;
+export function elapsedTimeText(ms: number, { clock }: Pick<ReportClock, 'clock'>): string {
+  if (clock === 'counter') return `${formatNumber(ms)} ms`;
   if (ms < MINUTE) return `${Math.floor(ms / SECOND)} s`;
   if (ms < HOUR) return `${Math.floor(ms / MINUTE)} min`;
   const minutes = Math.floor((ms % HOUR) / MINUTE);
   if (ms < DAY) return `${Math.floor(ms / HOUR)} h${minutes === 0 ? '' : ` ${minutes} min`}`;
   const hours = Math.floor((ms % DAY) / HOUR);
-  return `${counted(Math.floor(ms / DAY), 'day')}${hours === 0 || ms >= 7 * DAY ? '' : ` ${hours} h`}`;
+  return `${countWithNoun(Math.floor(ms / DAY), 'day')}${hours === 0 || ms >= 7 * DAY ? '' : ` ${hours} h`}`;
 }
 
 /** `47 min ago`, `in 12 min`. */
-export const distanceText = (ms: number, clock: ReportClock): string =>
-  ms <= clock.at ? `${lengthText(clock.at - ms, clock)} ago` : `in ${lengthText(ms - clock.at, clock)}`;
+export const relativeTimeText = (ms: number, clock: ReportClock): string =>
+  ms <= clock.at ? `${elapsedTimeText(clock.at - ms, clock)} ago` : `in ${elapsedTimeText(ms - clock.at, clock)}`;
 
 const padded = (number: number): string => String(number).padStart(2, '0');

@@ -3,12 +3,12 @@
  * after how many runs. The shortest failing schedule of each follows the table. `atMost` is the length that this schedule may have.
  */
 import type { MutantResult } from '../../properties/results/result.ts';
-import { grouped, oneLine } from '../characters.ts';
-import type { Paint } from '../paint.ts';
+import { formatNumber, sanitizedLine } from '../characters.ts';
+import type { TextColours } from '../colours.ts';
 import { mutantVerdict } from '../reasons.ts';
 import { type Cell, type Column, table } from '../table.ts';
 import { verdictCell } from './campaign.ts';
-import { indented, labelled, packed } from './layout.ts';
+import { indented, joinedIntoLines, withHangingLabel } from './layout.ts';
 
 const COLUMNS: readonly Column[] = [
   { title: 'mutation' },
@@ -23,15 +23,15 @@ const COLUMNS: readonly Column[] = [
 /** The width of the column of labels. */
 const LABEL = 8;
 
-export function mutantLines(mutants: readonly MutantResult[], colours: Paint): readonly string[] {
+export function mutantLines(mutants: readonly MutantResult[], colours: TextColours): readonly string[] {
   const rows = mutants.map((mutant): readonly Cell[] => [
     mutant.mutation,
     mutant.title,
     mutant.property,
     mutant.outcome,
     verdictCell(mutantVerdict(mutant).verdict, colours),
-    grouped(mutant.runs),
-    mutant.failure === null ? '' : `${grouped(mutant.failure.steps)} (${grouped(mutant.atMost)})`,
+    formatNumber(mutant.runs),
+    mutant.failure === null ? '' : `${formatNumber(mutant.failure.steps)} (${formatNumber(mutant.atMost)})`,
     mutant.failure === null ? '' : mutant.cleanWithoutMutation ? 'yes' : 'no',
   ]);
   return [
@@ -41,12 +41,12 @@ export function mutantLines(mutants: readonly MutantResult[], colours: Paint): r
   ];
 }
 
-function detailLines(mutant: MutantResult, colours: Paint): readonly string[] {
+function detailLines(mutant: MutantResult, colours: TextColours): readonly string[] {
   const { mutation, failure } = mutant;
   const { verdict, why } = mutantVerdict(mutant);
-  const reason = verdict === 'held' ? [] : [colours.yellow(`${verdict}: ${oneLine(why)}`)];
+  const reason = verdict === 'held' ? [] : [colours.yellow(`${verdict}: ${sanitizedLine(why)}`)];
   const schedule = failure?.schedule.map(({ text }) => text) ?? [];
-  const repeat = failure === null ? [] : [colours.cyan(oneLine(failure.replay))];
-  const lines = [...reason, ...packed(schedule, ' → '), ...repeat];
-  return lines.length === 0 ? [] : ['', ...indented(labelled(oneLine(mutation), LABEL, lines))];
+  const repeat = failure === null ? [] : [colours.cyan(sanitizedLine(failure.replay))];
+  const lines = [...reason, ...joinedIntoLines(schedule, ' → '), ...repeat];
+  return lines.length === 0 ? [] : ['', ...indented(withHangingLabel(sanitizedLine(mutation), LABEL, lines))];
 }

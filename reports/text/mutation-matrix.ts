@@ -3,14 +3,19 @@
  * mutation and a column for each property, and a cell has the length of the shortest schedule that violates the
  * property. Further sections say which mutations nothing has caught, and what each rule and property is needed for.
  *
- * In the result, a `Fall` is one check that fails because of a mutation, and `by` is the name of that check. A row's `judgedBy` names the engine, where
+ * In the result, a `CatchingCheck` is one check that fails because of a mutation, and `by` is the name of that check. A row's `judgedBy` names the engine, where
  * `explorer` is the model checker. A mutation is `killed` if it is caught.
  */
-import type { Fall, MatrixRow, MutationMatrixResult, Necessity } from '../../properties/results/matrix-result.ts';
-import { counted, oneLine } from '../characters.ts';
-import type { Paint } from '../paint.ts';
+import type {
+  CatchingCheck,
+  MatrixRow,
+  MutationMatrixResult,
+  Necessity,
+} from '../../properties/results/matrix-result.ts';
+import { countWithNoun, sanitizedLine } from '../characters.ts';
+import type { TextColours } from '../colours.ts';
 import { table } from '../table.ts';
-import { indented, labelled, packed } from './layout.ts';
+import { indented, joinedIntoLines, withHangingLabel } from './layout.ts';
 
 /** Headings are written vertically, so longer property names are cut. */
 const TALLEST = 8;
@@ -24,7 +29,7 @@ const hasTakenEffect = ({ outcome }: MatrixRow): boolean => outcome !== 'did not
 /** No property fails, and `why` says what has noticed the mutation instead. */
 const isKilledWithoutViolation = ({ outcome, why }: MatrixRow): boolean => outcome === 'killed' && why !== null;
 
-export function mutationMatrixText(result: MutationMatrixResult, colours: Paint): string {
+export function mutationMatrixText(result: MutationMatrixResult, colours: TextColours): string {
   const { draft, properties, rows, controls, necessity } = result;
   const withOutcome = (wanted: MatrixRow['outcome']) => rows.filter(({ outcome }) => outcome === wanted);
   const inMatrix = rows.filter((row) => needsSchedule(row) && hasTakenEffect(row));
@@ -38,26 +43,30 @@ export function mutationMatrixText(result: MutationMatrixResult, colours: Paint)
   });
   const passedControls = controls.filter(({ verdict }) => verdict === 'held').length;
   return [
-    `${colours.bold(`Mutations of ${oneLine(draft)}`)} ${colours.dim('(registry steps of the shortest schedule; ~ a search that was shrunk; x no steps to count)')}`,
+    `${colours.bold(`Mutations of ${sanitizedLine(draft)}`)} ${colours.dim('(registry steps of the shortest schedule; ~ a search that was shrunk; x no steps to count)')}`,
     ...indented(grid(inMatrix, properties, colours)),
     ...section('Judged without a schedule', caughtWithoutSchedule.map(failedChecksLine), colours),
     ...section('SURVIVED', withOutcome('survived').map(survivorLine), colours),
     ...section('Noticed, though nothing falls', killedWithoutViolation, colours),
     ...section('Equivalent, and why', excuses, colours),
-    ...section('Did nothing: no run takes a transition that it changes', packed(withoutEffect, ', ', WIDTH), colours),
+    ...section(
+      'Did nothing: no run takes a transition that it changes',
+      joinedIntoLines(withoutEffect, ', ', WIDTH),
+      colours,
+    ),
     ...section('Not whole', rows.flatMap(incompleteSearchLines), colours),
     ...section('Correct schedules', controlLines(controls), colours),
     ...(necessity === null ? [] : necessityLines(necessity, colours)),
     '',
-    `${counts.join(', ')}; ${passedControls} of ${counted(controls.length, 'control')} silent`,
+    `${counts.join(', ')}; ${passedControls} of ${countWithNoun(controls.length, 'control')} silent`,
   ].join('\n');
 }
 
-function section(title: string, lines: readonly string[], colours: Paint): readonly string[] {
+function section(title: string, lines: readonly string[], colours: TextColours): readonly string[] {
   return lines.length === 0 ? [] : ['', colours.bold(title), ...indented(lines)];
 }
 
-function grid(rows: readonly MatrixRow[], properties: readonly string[], colours: Paint): readonly string[] {
+function grid(rows: readonly MatrixRow[], properties: readonly string[], colours: TextColours): readonly string[] {
   const upright = properties.map((id) => (id.length > TALLEST ? `${id.slice(0, TALLEST - 1)}.` : id));
   const height = Math.max(0, ...upright.map((id) => id.length));
   const heading = Array.from({ length: height }, (_, line) => [
@@ -82,12 +91,12 @@ function cellOf({ falls, judgedBy }: MatrixRow, property: string): string {
 }
 
 const failedChecksLine = ({ mutation, judgedBy, falls, title }: MatrixRow): string =>
-  oneLine(`${mutation} ${falls.map(({ by }) => by).join(', ')} (${judgedBy}): ${title}`);
+  sanitizedLine(`${mutation} ${falls.map(({ by }) => by).join(', ')} (${judgedBy}): ${title}`);
 
 /** `missed` has the checks that were expected to catch the mutation and did not. A `reason` excuses such a check. */
 function survivorLine({ mutation, title, missed }: MatrixRow): string {
   const unexcused = missed.filter(({ reason }) => reason === null).map(({ by }) => by);
-  return oneLine(
+  return sanitizedLine(
     `${mutation} ${title}: ${unexcused.length === 0 ? 'nothing falls that does not fall as soon without it' : `${unexcused.join(', ')} should fall`}`,
   );
 }
@@ -95,11 +104,11 @@ function survivorLine({ mutation, title, missed }: MatrixRow): string {
 /** Says why the mutation changes no behaviour (it is equivalent), and why single checks need not catch it. */
 function excuseLines({ mutation, why, missed }: MatrixRow): readonly string[] {
   const ofChecks = missed.flatMap(({ by, reason }) => (reason === null ? [] : [`${mutation}, ${by}: ${reason}`]));
-  return [...(why === null ? [] : [`${mutation}: ${why}`]), ...ofChecks].map(oneLine);
+  return [...(why === null ? [] : [`${mutation}: ${why}`]), ...ofChecks].map(sanitizedLine);
 }
 
 function incompleteSearchLines({ mutation, bounded: whyIncomplete, outcome }: MatrixRow): readonly string[] {
-  if (whyIncomplete !== null) return [oneLine(`${mutation}: ${whyIncomplete}`)];
+  if (whyIncomplete !== null) return [sanitizedLine(`${mutation}: ${whyIncomplete}`)];
   return outcome === 'not judged' ? [`${mutation}: the rule was never put to use`] : [];
 }
 
@@ -110,18 +119,18 @@ function controlLines(controls: MutationMatrixResult['controls']): readonly stri
   return [
     ...(passed.length === 0 ? [] : [`flagged by no property: ${passed.join(', ')}`]),
     ...others.map(({ control, schedule, verdict, flagged }) =>
-      oneLine(`${control} ${verdict === 'violated' ? `FLAGGED by ${flagged.join(', ')}` : verdict}: ${schedule}`),
+      sanitizedLine(`${control} ${verdict === 'violated' ? `FLAGGED by ${flagged.join(', ')}` : verdict}: ${schedule}`),
     ),
   ];
 }
 
-const violationText = ({ by, steps }: Fall): string => (steps === null ? by : `${by} ${steps}`);
+const violationText = ({ by, steps }: CatchingCheck): string => (steps === null ? by : `${by} ${steps}`);
 
 /**
  * A rule of the protocol is needed if a property fails without it. A property is needed if it alone catches some
  * mutation. For that question the liveness property T2 is ignored, and `*` says that T2 fails too (`neverCloses`).
  */
-function necessityLines({ rules, unremoved, properties }: Necessity, colours: Paint): readonly string[] {
+function necessityLines({ rules, unremoved, properties }: Necessity, colours: TextColours): readonly string[] {
   const needlessRules = rules.filter(({ falls }) => falls.length === 0).map(({ rule }) => rule);
   const needlessProperties = properties.filter(({ alone }) => alone.length === 0).map(({ property }) => property);
   const ruleColumns = [{ title: 'rule' }, { title: 'without it' }, { title: 'falls' }];
@@ -153,4 +162,4 @@ function necessityLines({ rules, unremoved, properties }: Necessity, colours: Pa
 const LIST_WIDTHS = { label: 36, names: 76 };
 
 const listLines = (label: string, names: readonly string[]): readonly string[] =>
-  labelled(label, LIST_WIDTHS.label, packed(names, ', ', LIST_WIDTHS.names));
+  withHangingLabel(label, LIST_WIDTHS.label, joinedIntoLines(names, ', ', LIST_WIDTHS.names));

@@ -4,10 +4,10 @@
  * row for each such expectation (a `kill`), and shows what the simulator found beside what the registry expects.
  */
 import type { KillResult, MutationRowResult, MutationTableResult } from '../../properties/results/result.ts';
-import { counted, grouped, oneLine } from '../characters.ts';
+import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import type { Paint } from '../paint.ts';
-import { killVerdict } from '../reasons.ts';
+import type { TextColours } from '../colours.ts';
+import { expectedCatchVerdict } from '../reasons.ts';
 import { type Cell, type Column, table } from '../table.ts';
 import { verdictCell } from './campaign.ts';
 import { conclusionLines } from './conclusion.ts';
@@ -31,15 +31,17 @@ const COLUMNS: readonly Column[] = [
 const isExcusedMiss = ({ outcome, acceptedDifference }: KillResult): boolean =>
   outcome !== 'killed' && acceptedDifference !== null;
 
-export function mutationTableText(result: MutationTableResult, colours: Paint): string {
+export function mutationTableText(result: MutationTableResult, colours: TextColours): string {
   const { composite, seed, scenarios, limit, rows } = result;
   const excuses = rows.flatMap(({ mutation, kills }) =>
-    kills.filter(isExcusedMiss).map((kill) => oneLine(`${mutation}, ${kill.by}: ${kill.acceptedDifference}`)),
+    kills.filter(isExcusedMiss).map((kill) => sanitizedLine(`${mutation}, ${kill.by}: ${kill.acceptedDifference}`)),
   );
   const lines = [
     `${colours.bold('Mutations')} ${colours.dim('(a caught one counts as passed, a surviving one as violated)')}`,
     ...indented([
-      oneLine(`${composite}, seed ${seed}, at most ${counted(limit, 'run')} each over ${scenarios.join(', ')}`),
+      sanitizedLine(
+        `${composite}, seed ${seed}, at most ${countWithNoun(limit, 'run')} each over ${scenarios.join(', ')}`,
+      ),
     ]),
     ...indented(
       table(
@@ -55,15 +57,15 @@ export function mutationTableText(result: MutationTableResult, colours: Paint): 
   return lines.join('\n');
 }
 
-function cells(row: MutationRowResult, kill: KillResult, index: number, colours: Paint): readonly Cell[] {
-  const number = (value: number | null): string => (value === null ? '' : grouped(value));
+function cells(row: MutationRowResult, kill: KillResult, index: number, colours: TextColours): readonly Cell[] {
+  const number = (value: number | null): string => (value === null ? '' : formatNumber(value));
   return [
     index === 0 ? row.mutation : '',
     index === 0 ? row.title : '',
     index === 0 ? row.judgedBy : '',
     kill.by,
     kill.outcome,
-    isExcusedMiss(kill) ? 'accepted' : verdictCell(killVerdict(kill, row).verdict, colours),
+    isExcusedMiss(kill) ? 'accepted' : verdictCell(expectedCatchVerdict(kill, row).verdict, colours),
     number(kill.steps),
     number(kill.registrySteps),
     number(kill.run),

@@ -3,12 +3,12 @@
  * says what it did, what it found violated, and how to merge the records.
  */
 import type { Remark } from '../../properties/results/remarks/index.ts';
-import { oneLine } from '../characters.ts';
+import { sanitizedLine } from '../characters.ts';
 import type { Check } from '../check.ts';
-import type { Paint } from '../paint.ts';
+import type { TextColours } from '../colours.ts';
 import { howToAccept, warningText } from '../remarks.ts';
 import type { Shard } from '../run/record.ts';
-import { indented, labelled } from './layout.ts';
+import { indented, withHangingLabel } from './layout.ts';
 
 export interface ShardSummary {
   readonly shard: Shard;
@@ -26,32 +26,32 @@ export interface ShardSummary {
 const LABEL = 10;
 
 /** `failing` are the warnings that keep the run from passing. */
-export function partText(part: ShardSummary, colours: Paint, failing: readonly Remark[] = []): string {
+export function shardText(part: ShardSummary, colours: TextColours, failing: readonly Remark[] = []): string {
   const { shard, did, violated, warnings = [], path } = part;
   const { index, of } = shard;
   const failingIds = [...new Set(failing.map(({ id }) => id))];
   const remedy = failingIds.length === 0 ? [] : [howToAccept(failingIds)];
   return [
-    `${colours.bold(`Part ${index} of ${of}`)}: ${oneLine(did)}`,
+    `${colours.bold(`Part ${index} of ${of}`)}: ${sanitizedLine(did)}`,
     ...indented([
-      ...labelled(
+      ...withHangingLabel(
         'violated',
         LABEL,
-        violated.map(({ name, why }) => colours.red(oneLine(`${name}: ${why}`))),
+        violated.map(({ name, why }) => colours.red(sanitizedLine(`${name}: ${why}`))),
       ),
-      ...labelled(
+      ...withHangingLabel(
         'warning',
         LABEL,
-        [...warnings.map(warningText), ...remedy].map((line) => oneLine(line)),
+        [...warnings.map(warningText), ...remedy].map((line) => sanitizedLine(line)),
       ),
-      ...labelled('record', LABEL, [oneLine(path)]),
-      ...labelled('next', LABEL, [colours.cyan(`finality runs merge, with the records of all ${of} parts`)]),
+      ...withHangingLabel('record', LABEL, [sanitizedLine(path)]),
+      ...withHangingLabel('next', LABEL, [colours.cyan(`finality runs merge, with the records of all ${of} parts`)]),
     ]),
   ].join('\n');
 }
 
 /** Ends with a line break. */
-export function partJson({ shard: { index, of }, did, violated, warnings, path }: ShardSummary): string {
+export function shardJson({ shard: { index, of }, did, violated, warnings, path }: ShardSummary): string {
   const checks = violated.map(({ suite, subject, name, why }) => ({ suite, subject, name, why }));
   const document = { format: 'composite-finality/result', version: 1, kind: 'part', part: { index, of }, did };
   return `${JSON.stringify({ ...document, violated: checks, warnings, record: path }, null, 2)}\n`;

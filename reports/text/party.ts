@@ -4,25 +4,25 @@
  * short report too.
  */
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { counted, grouped } from '../characters.ts';
-import type { Fact } from './conclusion.ts';
+import { countWithNoun, formatNumber } from '../characters.ts';
+import type { LabelledFact } from './conclusion.ts';
 
 type Party = NonNullable<ConformanceResult['party']>;
 
 /** Only the result for a log file counts the lines that were read. */
 export const isLogFile = (party: Party | undefined): boolean => party?.lines !== undefined;
 
-export function partyFacts(result: ConformanceResult, party: Party): readonly Fact[] {
+export function partyFacts(result: ConformanceResult, party: Party): readonly LabelledFact[] {
   const { target, sink: program, requirements: model } = result;
   const { parties, tests, events, search } = party;
   if (isLogFile(party))
     return [
-      ['Log', `${target}: ${counted(events, 'event')} of ${parties.join(', ') || 'no party'} compared`],
+      ['Log', `${target}: ${countWithNoun(events, 'event')} of ${parties.join(', ') || 'no party'} compared`],
       ['Model', model],
     ];
   const name = program === null ? 'never answered' : `${program.name} ${program.version}`;
   const asEach = parties.length > 1 ? `, as each of its ${parties.length} parties` : '';
-  const facts: readonly Fact[] = [
+  const facts: readonly LabelledFact[] = [
     ['Target', `${target} (${name})`],
     ['Model', `${model}${asEach}${search === undefined ? '' : `; ${searchText(search)}`}`, 'always'],
   ];
@@ -30,14 +30,14 @@ export function partyFacts(result: ConformanceResult, party: Party): readonly Fa
   if (search === undefined) return facts;
   const { bounds = [] } = search;
   const share = ([covered, total]: readonly [number, number], what: string): string =>
-    `${grouped(covered)} of ${counted(total, what)}`;
+    `${formatNumber(covered)} of ${countWithNoun(total, what)}`;
   /** A pair is two transitions of the model that follow each other. */
   const shares = [share(search.states, 'state'), share(search.transitions, 'transition'), share(search.pairs, 'pair')];
   return [
     ...facts,
     ['Covered', `${shares.join(', ')}${search.isExhaustive ? '' : ', of those that were found'}`, 'always'],
     ...(bounds.length === 0 ? [] : [['Bounds', bounds.map(({ name }) => name).join(', '), 'always'] as const]),
-    ['Tests', `${grouped(tests)} passed, with ${counted(events, 'event')}; seed ${search.seed}`],
+    ['Tests', `${formatNumber(tests)} passed, with ${countWithNoun(events, 'event')}; seed ${search.seed}`],
   ];
 }
 
@@ -50,6 +50,6 @@ export function partyCaveats({ search }: Party, hasPassed: boolean): readonly st
 }
 
 function searchText({ isExhaustive, systemStates, seededRuns }: NonNullable<Party['search']>): string {
-  if (isExhaustive) return `all ${counted(systemStates, 'state')} of the system were searched`;
-  return `it is too large to search, so the tests come from its first states and ${counted(seededRuns, 'seeded run')} (${counted(systemStates, 'state')} in all)`;
+  if (isExhaustive) return `all ${countWithNoun(systemStates, 'state')} of the system were searched`;
+  return `it is too large to search, so the tests come from its first states and ${countWithNoun(seededRuns, 'seeded run')} (${countWithNoun(systemStates, 'state')} in all)`;
 }

@@ -1,23 +1,23 @@
 /** Prints the result of `finality prove`: what is proved, under which assumptions, and by which invariant. */
 
 import type { ProofResult, ProvedProperty } from '../../properties/results/result.ts';
-import { counted } from '../characters.ts';
+import { countWithNoun } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import type { Paint } from '../paint.ts';
-import { neverRanText, proofCaveat } from '../proof-checks.ts';
+import type { TextColours } from '../colours.ts';
+import { proofCaveat, untakenTransitionsCaveat } from '../proof-checks.ts';
 import { remarksOf } from '../remarks.ts';
-import { type Fact, framed } from './conclusion.ts';
+import { type LabelledFact, terminalReport } from './conclusion.ts';
 import { indented, wrapped } from './layout.ts';
 
 const LONG_NAMES: Readonly<Record<string, string>> = { T1: 'T1 (Theorem 1)', T2: 'T2 (Theorem 2, closure)' };
 
-export function proofText(result: ProofResult, colours: Paint, isVerbose = false): string {
+export function proofText(result: ProofResult, colours: TextColours, isVerbose = false): string {
   const { draft, subject, assumptions, properties, seededRuns = 0 } = result;
-  const facts: readonly Fact[] = [
+  const facts: readonly LabelledFact[] = [
     ['Subject', `the draft ${draft}, for ${subject}`],
     ...result.settings.map(faultsFact),
-    ['Cross-check', seededRuns === 0 ? 'none' : `${counted(seededRuns, 'seeded run')} under the same faults`],
-    ...assumptions.map((text): Fact => ['Assumed', text]),
+    ['Cross-check', seededRuns === 0 ? 'none' : `${countWithNoun(seededRuns, 'seeded run')} under the same faults`],
+    ...assumptions.map((text): LabelledFact => ['Assumed', text]),
     ...result.invariant.map(invariantFact),
     ...listOf('Proved', 'proved', result),
     ...remarkFacts(properties),
@@ -33,30 +33,34 @@ export function proofText(result: ProofResult, colours: Paint, isVerbose = false
   ];
   const checks = checksOf({ kind: 'proof', result });
   const remarks = remarksOf({ kind: 'proof', result });
-  return framed({ checks, facts, remarks, hasAllFacts: true, details, beside: proofCaveat(result) }, colours, isVerbose);
+  return terminalReport(
+    { checks, facts, remarks, showsAllFacts: true, details, verdictCaveat: proofCaveat(result) },
+    colours,
+    isVerbose,
+  );
 }
 
 /**
  * The proof has an inductive invariant for each set of faults. The invariant is a set of views, and a view is the state
  * of one participant together with the state that all participants share.
  */
-function faultsFact({ name, views }: ProofResult['settings'][number]): Fact {
-  return ['Faults', `${name}, each any number of times (${counted(views, 'view')} checked)`];
+function faultsFact({ name, views }: ProofResult['settings'][number]): LabelledFact {
+  return ['Faults', `${name}, each any number of times (${countWithNoun(views, 'view')} checked)`];
 }
 
 /** One line of the invariant's summary: under the condition `given`, a party can be only in these states. */
-function invariantFact({ given, states }: ProofResult['invariant'][number]): Fact {
+function invariantFact({ given, states }: ProofResult['invariant'][number]): LabelledFact {
   return ['Invariant', `${given}: ${states.join(', ')}`];
 }
 
 /** Lists the properties that have this verdict, except those that hold only because their situation never arises. */
-function listOf(label: string, wanted: ProvedProperty['verdict'], result: ProofResult): readonly Fact[] {
+function listOf(label: string, wanted: ProvedProperty['verdict'], result: ProofResult): readonly LabelledFact[] {
   const isVacuous = ({ exercised }: ProvedProperty): boolean => exercised === false;
   const names = result.properties
     .filter((each) => each.verdict === wanted && !isVacuous(each))
     .map(({ property }) => (Object.hasOwn(LONG_NAMES, property) ? LONG_NAMES[property] : property));
   if (names.length === 0) return [];
-  const caveat = wanted === 'proved' ? neverRanText(result.unreached ?? []) : undefined;
+  const caveat = wanted === 'proved' ? untakenTransitionsCaveat(result.unreached ?? []) : undefined;
   return [[label, caveat === undefined ? names.join(', ') : `${names.join(', ')}; ${caveat}`]];
 }
 
@@ -64,9 +68,9 @@ function listOf(label: string, wanted: ProvedProperty['verdict'], result: ProofR
 const REMARKED: readonly ProvedProperty['verdict'][] = ['proved', 'violated', 'left to verify'];
 
 /** Properties with the same remark share one line. */
-function remarkFacts(properties: readonly ProvedProperty[]): readonly Fact[] {
+function remarkFacts(properties: readonly ProvedProperty[]): readonly LabelledFact[] {
   const remarked = properties.filter(({ verdict, remark }) => REMARKED.includes(verdict) && remark !== null);
-  return [...new Set(remarked.map(({ remark }) => remark))].map((remark): Fact => {
+  return [...new Set(remarked.map(({ remark }) => remark))].map((remark): LabelledFact => {
     const ids = remarked.filter((each) => each.remark === remark).map(({ property }) => property);
     return ['Note', `${ids.join(', ')}: ${remark}`];
   });

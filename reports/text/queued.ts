@@ -2,9 +2,9 @@
  * Prints the status of a queue of campaigns, as text or as JSON. A campaign is divided into *blocks* of seeded runs, which workers on several
  * machines take from a database. The text says how many blocks are done, and what keeps the others from finishing.
  */
-import { oneLine } from '../characters.ts';
-import type { Paint } from '../paint.ts';
-import { indented, labelled } from './layout.ts';
+import { sanitizedLine } from '../characters.ts';
+import type { TextColours } from '../colours.ts';
+import { indented, withHangingLabel } from './layout.ts';
 
 export interface QueuedCampaign {
   readonly name: string;
@@ -35,7 +35,7 @@ export interface Queue {
 }
 
 /** Blocks that are neither done nor in the queue, because their jobs were deleted. */
-export function lostOf({ blocks, done, doing, waiting, failed }: QueuedCampaign): number {
+export function lostBlockCount({ blocks, done, doing, waiting, failed }: QueuedCampaign): number {
   return blocks - done - doing - waiting - failed;
 }
 
@@ -43,7 +43,7 @@ export function lostOf({ blocks, done, doing, waiting, failed }: QueuedCampaign)
 export function missingText(campaign: QueuedCampaign): readonly string[] {
   const { name, blocks, done, doing, waiting, failed, errors } = campaign;
   if (done === blocks) return [];
-  const lost = lostOf(campaign);
+  const lost = lostBlockCount(campaign);
   return [
     `${blocks - done} of ${blocks} blocks of ${name} are not done: ${doing} being done, ${waiting} waiting, ${failed} given up${lost === 0 ? '' : `, ${lost} lost`}`,
     ...errors.map(errorText),
@@ -53,33 +53,39 @@ export function missingText(campaign: QueuedCampaign): readonly string[] {
 }
 
 const errorText = ({ from, attempts, error }: QueuedCampaign['errors'][number]): string =>
-  oneLine(`from run ${from} on, ${attempts} ${attempts === 1 ? 'attempt' : 'attempts'}: ${error ?? 'its worker died'}`);
+  sanitizedLine(
+    `from run ${from} on, ${attempts} ${attempts === 1 ? 'attempt' : 'attempts'}: ${error ?? 'its worker died'}`,
+  );
 
 /** The width of the column of labels. */
 const LABEL = 10;
 
-export function queueText({ campaigns, workers }: Queue, colours: Paint): string {
+export function queueText({ campaigns, workers }: Queue, colours: TextColours): string {
   const workerLines = workers.map(({ host, process, threads, release }) =>
-    oneLine(`${host}, process ${process}, ${threads} ${threads === 1 ? 'thread' : 'threads'}, release ${release}`),
+    sanitizedLine(
+      `${host}, process ${process}, ${threads} ${threads === 1 ? 'thread' : 'threads'}, release ${release}`,
+    ),
   );
   return [
-    ...(campaigns.length === 0 ? ['no campaign is in this database'] : campaigns.flatMap((each) => lines(each, colours))),
+    ...(campaigns.length === 0
+      ? ['no campaign is in this database']
+      : campaigns.flatMap((each) => lines(each, colours))),
     '',
-    ...labelled('workers', LABEL, workerLines.length === 0 ? ['none is at work'] : workerLines),
+    ...withHangingLabel('workers', LABEL, workerLines.length === 0 ? ['none is at work'] : workerLines),
   ].join('\n');
 }
 
-function lines(campaign: QueuedCampaign, colours: Paint): readonly string[] {
+function lines(campaign: QueuedCampaign, colours: TextColours): readonly string[] {
   const { name, release, blocks, done, again } = campaign;
   const [missing = '', ...why] = missingText(campaign);
-  const isStuck = campaign.failed > 0 || lostOf(campaign) > 0;
+  const isStuck = campaign.failed > 0 || lostBlockCount(campaign) > 0;
   const inColour = isStuck ? colours.red : colours.yellow;
   return [
-    `${colours.bold(oneLine(name))}: ${done} of ${blocks} blocks done, release ${oneLine(release)}`,
+    `${colours.bold(sanitizedLine(name))}: ${done} of ${blocks} blocks done, release ${sanitizedLine(release)}`,
     ...indented([
-      ...(missing === '' ? [] : labelled('missing', LABEL, [inColour(missing.replace(/^.*?: /, '')), ...why])),
-      ...(again === 0 ? [] : labelled('twice', LABEL, [`${again} blocks: a worker that was cut off went on`])),
-      ...(done < blocks ? [] : labelled('next', LABEL, [colours.cyan(`finality campaign collect ${name}`)])),
+      ...(missing === '' ? [] : withHangingLabel('missing', LABEL, [inColour(missing.replace(/^.*?: /, '')), ...why])),
+      ...(again === 0 ? [] : withHangingLabel('twice', LABEL, [`${again} blocks: a worker that was cut off went on`])),
+      ...(done < blocks ? [] : withHangingLabel('next', LABEL, [colours.cyan(`finality campaign collect ${name}`)])),
     ]),
   ];
 }
@@ -88,7 +94,7 @@ function lines(campaign: QueuedCampaign, colours: Paint): readonly string[] {
 export function queueJson({ campaigns, workers }: Queue): string {
   const ordered = campaigns.map((each) => {
     const { name, release, blocks, done, doing, waiting, failed, again, errors } = each;
-    return { name, release, blocks, done, doing, waiting, failed, lost: lostOf(each), again, errors };
+    return { name, release, blocks, done, doing, waiting, failed, lost: lostBlockCount(each), again, errors };
   });
   return `${JSON.stringify({ format: 'composite-finality/queue', version: 1, campaigns: ordered, workers }, null, 2)}\n`;
 }

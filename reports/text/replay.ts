@@ -8,24 +8,26 @@
  *   schedule. `expected` is then the first recorded stimulus or observation that differs, and `got` is the replay's.
  */
 import type { ReplayResult } from '../../properties/results/result.ts';
-import { counted, grouped, oneLine } from '../characters.ts';
+import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
+import type { TextColours } from '../colours.ts';
 import { evidenceOfReplay } from '../evidence.ts';
 import { explain } from '../explanation/index.ts';
-import type { Paint } from '../paint.ts';
 import { explanationLines } from './failure.ts';
-import { indented, labelled } from './layout.ts';
+import { indented, withHangingLabel } from './layout.ts';
 
 const LABEL = 10;
 
 /** `full`: show every stimulus and its observations, not only registry steps. */
-export function replayText(result: ReplayResult, colours: Paint, full: boolean, isVerbose = false): string {
+export function replayText(result: ReplayResult, colours: TextColours, full: boolean, isVerbose = false): string {
   const { verdict, id, property, rule, alsoViolated } = result;
-  const also = verdict === 'DIVERGED' ? '' : alsoViolated.map(oneLine).join(', ');
+  const also = verdict === 'DIVERGED' ? '' : alsoViolated.map(sanitizedLine).join(', ');
   const lines = [
-    ...labelled('rule', LABEL, [`${oneLine(property)}: ${oneLine(rule)}`]),
-    ...labelled('draft', LABEL, [draftLine(result)]),
+    ...withHangingLabel('rule', LABEL, [`${sanitizedLine(property)}: ${sanitizedLine(rule)}`]),
+    ...withHangingLabel('draft', LABEL, [draftLine(result)]),
     ...endLines(result, colours),
-    ...(also === '' ? [] : labelled('also', LABEL, [`${also} ${colours.red('violated')} by the same schedule`])),
+    ...(also === ''
+      ? []
+      : withHangingLabel('also', LABEL, [`${also} ${colours.red('violated')} by the same schedule`])),
   ];
   const everything = full
     ? ['', colours.bold('Every stimulus and its observations'), ...indented(fullLines(result.full))]
@@ -33,16 +35,16 @@ export function replayText(result: ReplayResult, colours: Paint, full: boolean, 
   const recorded = result.recorded === undefined ? [] : ['', recordedText(result.recorded, colours)];
   const failure =
     verdict === 'STILL FAILS' ? ['', ...explanationLines(explain(evidenceOfReplay(result)), colours, isVerbose)] : [];
-  const head = `${verdictWord(result, colours)} ${oneLine(id)}`;
+  const head = `${verdictWord(result, colours)} ${sanitizedLine(id)}`;
   return [head, ...indented(lines), ...failure, ...recorded, ...everything].join('\n');
 }
 
 /** Prints the steps as the failure file has them. They are shown if the replay has diverged, or could not even start. */
-export function recordedText(recorded: ReplayResult['full'], colours: Paint): string {
+export function recordedText(recorded: ReplayResult['full'], colours: TextColours): string {
   return [colours.bold('The failure as it was recorded'), ...indented(fullLines(recorded))].join('\n');
 }
 
-function verdictWord({ verdict }: ReplayResult, colours: Paint): string {
+function verdictWord({ verdict }: ReplayResult, colours: TextColours): string {
   switch (verdict) {
     case 'FIXED':
       return colours.bold(colours.green(verdict));
@@ -54,32 +56,36 @@ function verdictWord({ verdict }: ReplayResult, colours: Paint): string {
 }
 
 function draftLine({ draft, recordedDraft }: ReplayResult): string {
-  return draft === recordedDraft ? oneLine(draft) : `${oneLine(draft)} (recorded under ${oneLine(recordedDraft)})`;
+  return draft === recordedDraft
+    ? sanitizedLine(draft)
+    : `${sanitizedLine(draft)} (recorded under ${sanitizedLine(recordedDraft)})`;
 }
 
 /**
  * `steps` and `recordedSteps` count the registry steps up to the violation, in the replay and in the failure file.
  * `steps` is null if the replay has no violation, so `schedule.length`, the number of printed steps, is only a fallback.
  */
-function endLines(result: ReplayResult, colours: Paint): readonly string[] {
+function endLines(result: ReplayResult, colours: TextColours): readonly string[] {
   const { verdict, diverged, schedule, steps, recordedSteps } = result;
   switch (verdict) {
     case 'FIXED':
-      return labelled('steps', LABEL, [`no violation; the recorded one took ${counted(recordedSteps, 'step')}`]);
+      return withHangingLabel('steps', LABEL, [
+        `no violation; the recorded one took ${countWithNoun(recordedSteps, 'step')}`,
+      ]);
     case 'STILL FAILS': {
-      const length = steps === null || steps === recordedSteps ? '' : `, ${grouped(recordedSteps)} as recorded`;
-      return labelled('steps', LABEL, [`${grouped(steps ?? schedule.length)}${length}`]);
+      const length = steps === null || steps === recordedSteps ? '' : `, ${formatNumber(recordedSteps)} as recorded`;
+      return withHangingLabel('steps', LABEL, [`${formatNumber(steps ?? schedule.length)}${length}`]);
     }
     case 'DIVERGED':
       return [
         ...(diverged === null
           ? []
-          : labelled('diverged', LABEL, [
-              `at step ${grouped(diverged.step)}`,
-              `expected ${oneLine(diverged.expected)}`,
-              `got ${oneLine(diverged.got)}`,
+          : withHangingLabel('diverged', LABEL, [
+              `at step ${formatNumber(diverged.step)}`,
+              `expected ${sanitizedLine(diverged.expected)}`,
+              `got ${sanitizedLine(diverged.got)}`,
             ])),
-        ...labelled('', LABEL, [
+        ...withHangingLabel('', LABEL, [
           colours.dim('The harness itself took another way, so nothing can be said about the property.'),
         ]),
       ];
@@ -88,7 +94,7 @@ function endLines(result: ReplayResult, colours: Paint): readonly string[] {
 
 function fullLines(full: ReplayResult['full']): readonly string[] {
   return full.flatMap(({ at, stimulus, showed }) => [
-    `${String(at).padStart(LABEL - 3)} ms  ${oneLine(stimulus)}`,
-    ...showed.map((line) => `${' '.repeat(LABEL + 4)}${oneLine(line)}`),
+    `${String(at).padStart(LABEL - 3)} ms  ${sanitizedLine(stimulus)}`,
+    ...showed.map((line) => `${' '.repeat(LABEL + 4)}${sanitizedLine(line)}`),
   ]);
 }

@@ -1,12 +1,12 @@
 /** The facts about a program that `finality test` has put through the suite of named cases for its role. */
 import type { ConformanceResult, RandomResult } from '../../properties/results/result.ts';
-import { counted } from '../characters.ts';
-import type { Fact } from './conclusion.ts';
+import { countWithNoun } from '../characters.ts';
+import type { LabelledFact } from './conclusion.ts';
 
 /** Hooks are a vendor's functions, from which our library makes a sink. */
 export const isTestOfSink = ({ role }: ConformanceResult): boolean => role === 'sink' || role === 'hooks';
 
-export function suiteFacts(result: ConformanceResult): readonly Fact[] {
+export function suiteFacts(result: ConformanceResult): readonly LabelledFact[] {
   const { role, suite, requirements, profile, level, coverage, random } = result;
   const [walkedPaths] = coverage.paths;
   return [
@@ -19,7 +19,7 @@ export function suiteFacts(result: ConformanceResult): readonly Fact[] {
 }
 
 /** The field `sink` holds what the program has said about itself, whatever its role is. */
-function targetFact(result: ConformanceResult): Fact {
+function targetFact(result: ConformanceResult): LabelledFact {
   const { target, role, sink } = result;
   const name = sink === null ? 'never answered' : [`${sink.name} ${sink.version}`, sink.sinkId ?? []].flat().join(', ');
   if (!isTestOfSink(result)) return ['Target', `${role} ${target} (${name})`];
@@ -35,7 +35,7 @@ const coverageText = ({ paths, states, transitions }: ConformanceResult['coverag
 /** The saved schedules of earlier failures (the corpus) are replayed before the random ones. */
 function schedulesText({ kept: saved, runs, seed, found }: RandomResult): string {
   if (saved + runs === 0) return 'none was run';
-  return `${saved === 0 ? '' : `${saved} of a corpus, `}${counted(runs, 'run')} of seed ${seed}, ${counted(found.length, 'kind')} of failure`;
+  return `${saved === 0 ? '' : `${saved} of a corpus, `}${countWithNoun(runs, 'run')} of seed ${seed}, ${countWithNoun(found.length, 'kind')} of failure`;
 }
 
 /** The specification has two profiles. `strict` guarantees atomicity, and `mitigation` only compensates afterwards. */

@@ -4,13 +4,13 @@
  */
 
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { oneLine } from '../characters.ts';
+import { sanitizedLine } from '../characters.ts';
 import type { Check } from '../check.ts';
+import { NO_COLOURS } from '../colours.ts';
 import { conformanceChecks } from '../conformance-checks.ts';
-import { type Cause, causesOf, countedChecks, isExplained } from '../explanation/index.ts';
-import { PLAIN } from '../paint.ts';
+import { type Cause, causesOf, isFailureWithCounterexample, withoutSummaryClauses } from '../explanation/index.ts';
 import { checksOfWarnings, failingWarnings } from '../remarks.ts';
-import { findingLines } from './failure.ts';
+import { failureBodyLines } from './failure.ts';
 
 export interface FailureStyle {
   /** Every step is shown, and not only those that matter. */
@@ -36,19 +36,19 @@ export function causeMessage(
   const { harm, rules, steps, keySteps, replay } = explanation;
   const hasMore = !verbose && keySteps.length < steps.length;
   return [
-    oneLine(`${harm} (${rules.join(', ')})`),
-    ...findingLines(explanation, PLAIN, verbose),
+    sanitizedLine(`${harm} (${rules.join(', ')})`),
+    ...failureBodyLines(explanation, NO_COLOURS, verbose),
     ...(hasMore ? [`  More    \`verbose: true\` shows all ${steps.length} steps`] : []),
-    ...(withCode ? ['To keep it as a regression test:', `  ${oneLine(replay)}`] : []),
+    ...(withCode ? ['To keep it as a regression test:', `  ${sanitizedLine(replay)}`] : []),
   ].join('\n');
 }
 
 /** Returns why required checks have not passed, each reason once. Failures that `causeMessage` explains are left out. */
-export function openMessages(checks: readonly Check[]): readonly string[] {
-  const open = countedChecks(checks).filter(
-    (check) => check.required && check.verdict !== 'held' && !isExplained(check),
+export function unpassedCheckMessages(checks: readonly Check[]): readonly string[] {
+  const open = withoutSummaryClauses(checks).filter(
+    (check) => check.required && check.verdict !== 'held' && !isFailureWithCounterexample(check),
   );
-  return [...new Set(open.map(({ why }) => withOptionNames(oneLine(why))))];
+  return [...new Set(open.map(({ why }) => withOptionNames(sanitizedLine(why))))];
 }
 
 /**
@@ -63,5 +63,5 @@ export function failureMessage(result: ConformanceResult, style: FailureStyle = 
   const checks = conformanceChecks({ inCode: { options: {} }, ...result });
   const causes = causesOf(checks).map((cause) => causeMessage(cause, style));
   const ofWarnings = checksOfWarnings(failingWarnings({ kind: 'conformance', result }));
-  return [...causes, ...openMessages([...checks, ...ofWarnings])].join('\n\n');
+  return [...causes, ...unpassedCheckMessages([...checks, ...ofWarnings])].join('\n\n');
 }

@@ -6,46 +6,46 @@
  */
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
-import { counted, grouped } from '../characters.ts';
+import { countWithNoun, formatNumber } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import { type Paint, verdictBrush, verdictText } from '../paint.ts';
+import { colourOfVerdict, type TextColours, verdictText } from '../colours.ts';
 import { type Cell, type Column, table } from '../table.ts';
-import { propertyTable, unclaimedFacts } from './campaign.ts';
-import { type Fact, framed } from './conclusion.ts';
+import { propertyTable, unrequiredViolationNote } from './campaign.ts';
+import { type LabelledFact, terminalReport } from './conclusion.ts';
 import { indented } from './layout.ts';
 
 const VERDICTS: readonly PropertyVerdict[] = ['held', 'violated', 'not exercised', 'not judged'];
 
-export function traceText(result: TraceResult, colours: Paint, isVerbose = false): string {
+export function traceText(result: TraceResult, colours: TextColours, isVerbose = false): string {
   const { file, lines, ignoredFields, composites, others, unknownNames = [] } = result;
   const all = composites.length + others.composites;
-  const ignored = ignoredFields === 0 ? '' : `, ${counted(ignoredFields, 'unknown field')} ignored`;
+  const ignored = ignoredFields === 0 ? '' : `, ${countWithNoun(ignoredFields, 'unknown field')} ignored`;
   const only = all === 1 ? composites[0] : undefined;
-  const name = only === undefined ? counted(all, 'composite') : `composite ${only.composite}`;
-  const facts: readonly Fact[] = [
-    ['Trace', `${file}: ${counted(lines, 'line')}, ${name}${ignored}`],
-    ...unknownNames.flatMap(({ line, says, mayChangeVerdict }): readonly Fact[] =>
+  const name = only === undefined ? countWithNoun(all, 'composite') : `composite ${only.composite}`;
+  const facts: readonly LabelledFact[] = [
+    ['Trace', `${file}: ${countWithNoun(lines, 'line')}, ${name}${ignored}`],
+    ...unknownNames.flatMap(({ line, says, mayChangeVerdict }): readonly LabelledFact[] =>
       mayChangeVerdict ? [] : [['Note', `line ${line}: ${says}`]],
     ),
-    ...unclaimedFacts([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
+    ...unrequiredViolationNote([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
   ];
   /** `terminalReport` prints this sentence beside the conclusion. */
   const caveat =
     others.composites === 0
       ? undefined
-      : `all ${counted(all, 'composite')} were judged, and ${grouped(others.composites)} of them are counted together`;
+      : `all ${countWithNoun(all, 'composite')} were judged, and ${formatNumber(others.composites)} of them are counted together`;
   const details = () => [
     colours.bold(only === undefined ? 'Properties, and how many composites got which verdict' : 'Properties'),
     ...indented(only === undefined ? countTable(result, colours) : propertyTable(only.properties, colours)),
   ];
-  return framed(
-    { checks: checksOf({ kind: 'trace', result }), facts, details: isVerbose ? details() : [], beside: caveat },
+  return terminalReport(
+    { checks: checksOf({ kind: 'trace', result }), facts, details: isVerbose ? details() : [], verdictCaveat: caveat },
     colours,
     isVerbose,
   );
 }
 
-function countTable({ composites, others }: TraceResult, colours: Paint): readonly string[] {
+function countTable({ composites, others }: TraceResult, colours: TextColours): readonly string[] {
   const counts = new Map<string, Map<PropertyVerdict, number>>();
   const single = composites.flatMap((each) => each.properties).map((each) => ({ ...each, composites: 1 }));
   for (const { property, required, verdict, composites: count } of [...single, ...others.verdicts]) {
@@ -62,7 +62,7 @@ function countTable({ composites, others }: TraceResult, colours: Paint): readon
     row,
     ...VERDICTS.map((verdict): Cell => {
       const count = verdicts.get(verdict) ?? 0;
-      return count === 0 ? '' : { text: grouped(count), brush: verdictBrush(verdict, colours) };
+      return count === 0 ? '' : { text: formatNumber(count), brush: colourOfVerdict(verdict, colours) };
     }),
   ]);
   return table(columns, rows, colours);

@@ -4,18 +4,18 @@
  */
 
 import type { ExploredProperty, MachineCoverage, VerificationResult } from '../../properties/results/result.ts';
-import { counted, grouped } from '../characters.ts';
+import { countWithNoun, formatNumber } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import type { Paint } from '../paint.ts';
-import { exploredWhy } from '../reasons.ts';
-import { remarksOf, rulesInDoubt } from '../remarks.ts';
+import type { TextColours } from '../colours.ts';
+import { explainModelCheckerVerdict } from '../reasons.ts';
+import { remarksOf, rulesNamedByRemarks } from '../remarks.ts';
 import { type Cell, table } from '../table.ts';
 import { verdictCell } from './campaign.ts';
-import { type Fact, framed } from './conclusion.ts';
-import { excusedLines } from './excused.ts';
+import { type LabelledFact, terminalReport } from './conclusion.ts';
+import { unrequiredViolationLines } from './excused.ts';
 import { indented } from './layout.ts';
 
-export function verificationText(result: VerificationResult, colours: Paint, isVerbose = false): string {
+export function verificationText(result: VerificationResult, colours: TextColours, isVerbose = false): string {
   const details = [
     `${colours.bold('Properties')} ${colours.dim('(passed: no schedule violates it, and some schedule could have)')}`,
     ...indented(propertyTable(result, colours)),
@@ -27,9 +27,17 @@ export function verificationText(result: VerificationResult, colours: Paint, isV
   const remarks = remarksOf({ kind: 'verification', result });
   const caveat = caveatsOf(result).join('; ') || undefined;
   const excuseOf = (id: string) => result.properties.find(({ property }) => property === id)?.excuse;
-  const excused = excusedLines(checks, excuseOf, colours, isVerbose);
-  return framed(
-    { checks, facts: factsOf(result), remarks, hasAllFacts: result.warnings !== undefined, excused, details, beside: caveat },
+  const excused = unrequiredViolationLines(checks, excuseOf, colours, isVerbose);
+  return terminalReport(
+    {
+      checks,
+      facts: factsOf(result),
+      remarks,
+      showsAllFacts: result.warnings !== undefined,
+      unrequiredViolations: excused,
+      details,
+      verdictCaveat: caveat,
+    },
     colours,
     isVerbose,
   );
@@ -47,10 +55,10 @@ function caveatsOf({ closure, deadlock, failures, cutBy, beyondWithin = [] }: Ve
 }
 
 /** `bounded` says why the search did not finish, and is null if it did. `order` is the order in which the states were searched. */
-function factsOf(result: VerificationResult): readonly Fact[] {
+function factsOf(result: VerificationResult): readonly LabelledFact[] {
   const { draft, composite, children, bounds, reductions, order, bounded, states, edges, changingEdges } = result;
-  const subject = children === undefined ? composite : `${composite}, ${counted(children, 'child', 'children')}`;
-  const size = `depth ${grouped(result.depth)}, ${grouped(Math.ceil(result.bytes / 2 ** 20))} MiB`;
+  const subject = children === undefined ? composite : `${composite}, ${countWithNoun(children, 'child', 'children')}`;
+  const size = `depth ${formatNumber(result.depth)}, ${formatNumber(Math.ceil(result.bytes / 2 ** 20))} MiB`;
   return [
     result.model === undefined
       ? ['Subject', `${subject}, with the rules of ${draft}`]
@@ -58,13 +66,15 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ['Search', `${order}, ${bounded === null ? 'complete' : `bounded: ${bounded}`}`],
     [
       'States',
-      `${grouped(states)}, ${grouped(edges)} edges, ${grouped(changingEdges)} of them change something; ${size}`,
+      `${formatNumber(states)}, ${formatNumber(edges)} edges, ${formatNumber(changingEdges)} of them change something; ${size}`,
     ],
     ['Bounds', bounds.map(({ name, value }) => `${name} ${value}`).join(', ')],
     ...proofFacts(result),
     ...changeFacts(result),
     ['Closure', result.closure ?? 'not judged'],
-    ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
+    ...(result.seededRuns === undefined
+      ? []
+      : [['Cross-check', `${formatNumber(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
     ...violationsBeyondBound(result),
     ...deadlockFacts(result),
@@ -75,15 +85,15 @@ function factsOf(result: VerificationResult): readonly Fact[] {
  * A user's model may bound its states by a condition called `within`. A property that is violated only in a state
  * beyond that bound does not fail, but the run to that state is shown.
  */
-function violationsBeyondBound({ beyondWithin = [] }: VerificationResult): readonly Fact[] {
-  return beyondWithin.flatMap(({ property, schedule }): readonly Fact[] => [
+function violationsBeyondBound({ beyondWithin = [] }: VerificationResult): readonly LabelledFact[] {
+  return beyondWithin.flatMap(({ property, schedule }): readonly LabelledFact[] => [
     ['Cut run', `this one violates ${property}:`],
-    ...schedule.map((step, index): Fact => ['Cut run', `${index + 1}. ${step}`]),
+    ...schedule.map((step, index): LabelledFact => ['Cut run', `${index + 1}. ${step}`]),
   ]);
 }
 
 /** A proved property is not searched. Nor is one with an `excuse`, which says why: it is not required, for example. */
-function proofFacts({ proved, properties }: VerificationResult): readonly Fact[] {
+function proofFacts({ proved, properties }: VerificationResult): readonly LabelledFact[] {
   if (proved === undefined) return [];
   const searched = properties.filter(({ property, excuse }) => excuse === null && !proved.includes(property));
   return [
@@ -93,23 +103,27 @@ function proofFacts({ proved, properties }: VerificationResult): readonly Fact[]
 }
 
 /** For a changed draft, `provedBeyondBounds` says which properties are also proved, and under which faults. */
-const changeFacts = ({ provedBeyondBounds: proved }: VerificationResult): readonly Fact[] =>
+const changeFacts = ({ provedBeyondBounds: proved }: VerificationResult): readonly LabelledFact[] =>
   proved === undefined ? [] : [['Change', `${proved.properties.join(', ')}: proved ${proved.scope}`, 'always']];
 
 /** A deadlock that is a failure is shown like any other. */
-function deadlockFacts({ deadlock, failures }: VerificationResult): readonly Fact[] {
+function deadlockFacts({ deadlock, failures }: VerificationResult): readonly LabelledFact[] {
   if (deadlock === undefined || failures.length > 0) return [];
-  return deadlock.schedule.map((step, index): Fact => ['Deadlock', `${index + 1}. ${step}`]);
+  return deadlock.schedule.map((step, index): LabelledFact => ['Deadlock', `${index + 1}. ${step}`]);
 }
 
-function propertyTable(result: VerificationResult, colours: Paint): readonly string[] {
+function propertyTable(result: VerificationResult, colours: TextColours): readonly string[] {
   const rows = result.properties.map((each): readonly Cell[] => [
     each.property,
     isNotClaimed(each) ? 'not claimed' : verdictCell(each.verdict, colours),
     each.required ? 'yes' : 'no',
     remark(each, result),
   ]);
-  return table([{ title: 'property' }, { title: 'verdict' }, { title: 'required' }, { title: 'remark' }], rows, colours);
+  return table(
+    [{ title: 'property' }, { title: 'verdict' }, { title: 'required' }, { title: 'remark' }],
+    rows,
+    colours,
+  );
 }
 
 /** A draft file may list the guarantees that it claims, and the properties of all other guarantees are then not run. */
@@ -117,17 +131,17 @@ const isNotClaimed = ({ required, verdict, excuse }: ExploredProperty): boolean 
   !required && verdict === 'not judged' && excuse?.startsWith('not claimed:') === true;
 
 function remark(each: ExploredProperty, result: VerificationResult): string {
-  if (each.verdict === 'held' && rulesInDoubt(result.remarks ?? []).has(each.property)) return 'with a warning';
+  if (each.verdict === 'held' && rulesNamedByRemarks(result.remarks ?? []).has(each.property)) return 'with a warning';
   if (each.excuse !== null) return each.excuse;
-  if (each.verdict !== 'held') return exploredWhy(each, result);
+  if (each.verdict !== 'held') return explainModelCheckerVerdict(each, result);
   return result.proved?.includes(each.property) === true ? 'proved' : '';
 }
 
-function coverageTable(coverage: readonly MachineCoverage[], colours: Paint): readonly string[] {
+function coverageTable(coverage: readonly MachineCoverage[], colours: TextColours): readonly string[] {
   const rows = coverage.map(({ role, states, statesReached, transitions, transitionsTaken }): readonly Cell[] => [
     role,
-    `${grouped(statesReached)} of ${grouped(states)}`,
-    `${grouped(transitionsTaken)} of ${grouped(transitions)}`,
+    `${formatNumber(statesReached)} of ${formatNumber(states)}`,
+    `${formatNumber(transitionsTaken)} of ${formatNumber(transitions)}`,
   ]);
   const columns = [
     { title: 'machine' },

@@ -5,30 +5,30 @@
  */
 
 import { dirname, resolve } from 'node:path';
-import { bySchema } from '../../model/files/document.ts';
-import { nearestText } from '../../model/nearest-name.ts';
+import { readerFromSchema } from '../../model/files/document.ts';
+import { nearestNameAdvice } from '../../model/nearest-name.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { EXIT } from '../exit.ts';
 import { digestedFiles, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
-import { formOfScripts } from '../fingerprints/script-form.ts';
-import { filesOfCommand, isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
-import { formOfFile, shortDigest } from '../fingerprints/test-form.ts';
+import { normalFormOfScripts } from '../fingerprints/script-form.ts';
+import { filesOfCommand, isFolder, pathForRecord, type TargetFiles } from '../fingerprints/target-files.ts';
+import { normalFormOfFile, shortDigest } from '../fingerprints/test-form.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
-import { fileFrom } from '../inputs/document-file.ts';
-import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
+import { readDocumentOrThrow } from '../inputs/document-file.ts';
+import { type Count, documentsInCorpus, integerFrom } from '../inputs/documents.ts';
 import { isBeingTerminated } from '../interrupt.ts';
 import type { ConformanceOptions } from '../library/conformance-plan.ts';
 import { pathOf } from '../library/given.ts';
-import { beginWithOptions } from '../library/option-names.ts';
+import { removeOldOutputsAndCheckOptions } from '../library/option-names.ts';
 import type { Outcome, RunOptions } from '../library/outcome.ts';
-import { concealed } from '../library/target.ts';
-import { finishTest, limitsOf, openTest, untilEnded } from '../library/test-run.ts';
+import { errorWithoutSecrets } from '../library/target.ts';
+import { finishTest, openRecordOfTest, parseTestLimits, runUntilSignalOrTimeout } from '../library/test-run.ts';
 import type { WarningOptions } from '../library/warning-rules.ts';
 import { notice } from '../notices.ts';
 import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
-import { concealingRun } from '../run-secrets.ts';
-import type { Conceal } from '../secrets.ts';
+import { secretHiderForRun } from '../run-secrets.ts';
+import type { SecretHider } from '../secrets.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { headerOfTest } from '../store/run-header.ts';
 
@@ -75,10 +75,10 @@ const DEPTH = 2;
 const SAMPLES = 200;
 
 export async function testEffects(file: string | URL, options: EffectsOptions = {}): Promise<EffectsTested> {
-  beginWithOptions('testEffects', options);
+  removeOldOutputsAndCheckOptions('testEffects', options);
   const path = pathOf(file);
   refuseOverwriting(path, options);
-  const { budgetMs, seconds, jobs, shard } = limitsOf(options);
+  const { budgetMs, seconds, jobs, shard } = parseTestLimits(options);
   const maxFailures =
     options.failFast === true
       ? 1
@@ -95,14 +95,18 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   };
   const here = resolve(dirname(path));
   const { files, program } = namedFiles(path, spec, options.sources ?? []);
-  const plan = planOf(nameOfFile(path), digestOfAll(digestedFiles(files)), spec, options);
+  const plan = planOf(pathForRecord(path), digestOfAll(digestedFiles(files)), spec, options);
   const header = headerOfTest({ files: [...files, ...filesOfOptions(options)], program }, plan, shard);
   /** The test's fingerprint uses the file as it is written, because what a client sends may differ from run to run. */
-  const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);
-  const run = openTest(
+  const { written = {} } = spec.client === undefined ? spec : readDocumentOrThrow(path, EFFECTS.file);
+  const run = openRecordOfTest(
     {
       ...header,
-      test: { ...formOfFile(EFFECTS.name, spec.source.file), ...formOfScripts(written, path), ...formOfOrder(spec) },
+      test: {
+        ...normalFormOfFile(EFFECTS.name, spec.source.file),
+        ...normalFormOfScripts(written, path),
+        ...formOfOrder(spec),
+      },
     },
     options,
     'the program is still the same',
@@ -110,7 +114,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   );
   const conceal = concealingOf(spec);
   try {
-    const found = await untilEnded(options, seconds, ({ signal }) =>
+    const found = await runUntilSignalOrTimeout(options, seconds, ({ signal }) =>
       EFFECTS.search(plan, {
         spec,
         here,
@@ -136,7 +140,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
         : { options: `--yes-sandbox ${found.result.options ?? ''}`.trim() };
     return { ...finishTest(run, { result: conceal({ ...found.result, ...again }), schedules }, options), schedules };
   } catch (error) {
-    throw concealed(error, conceal);
+    throw errorWithoutSecrets(error, conceal);
   } finally {
     run.close();
   }
@@ -152,7 +156,7 @@ function faultsBeside({ only, powerLoss }: EffectsOptions): typeof EFFECTS.fault
   const unknown = names.find((name) => !faults.some((fault) => fault === name));
   if (unknown !== undefined)
     throw usageError(
-      `--only: "${unknown}" is no fault (${nearestText(unknown, faults)})`,
+      `--only: "${unknown}" is no fault (${nearestNameAdvice(unknown, faults)})`,
       `The faults are ${faults.join(', ')}.`,
     );
   return faults.filter((fault) => !names.includes(fault));
@@ -164,10 +168,10 @@ export async function specFrom(
   options: RunOptions & Containment,
   seconds?: number,
 ): Promise<EffectsSpec> {
-  const spec = fileFrom(path, EFFECTS.file);
+  const spec = readDocumentOrThrow(path, EFFECTS.file);
   if (spec.client === undefined) return spec;
-  const place = { here: resolve(dirname(path)), isContained: containment(options, spec) };
-  return untilEnded(options, seconds, async ({ signal }) => {
+  const place = { here: resolve(dirname(path)), isContained: decideContainment(options, spec) };
+  return runUntilSignalOrTimeout(options, seconds, async ({ signal }) => {
     const played = await EFFECTS.withClientPlayed(spec, { ...place, signal });
     if (signal.aborted)
       throw new InputError(
@@ -201,7 +205,7 @@ function otherCommandsOf(spec: EffectsSpec): readonly string[] {
   return commands.filter((command) => command !== undefined);
 }
 
-const concealingOf = ({ written }: EffectsSpec): Conceal => concealingRun({ described: written });
+const concealingOf = ({ written }: EffectsSpec): SecretHider => secretHiderForRun({ described: written });
 
 /** Returns the effects file and the files that its commands name. They count as the program only if every service's command names a program file. */
 function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[]): TargetFiles {
@@ -231,7 +235,11 @@ const remoteIn = ({ services }: Reach) =>
  * Returns whether the program will be contained in a network namespace. It throws if a real system could be reached, unless the user has given
  * `--yes-sandbox`. `needForOwnHosts` says why the services need separate hosts, which only containment can give them.
  */
-export function containment({ contain, yesSandbox }: Containment, spec: Reach, needForOwnHosts?: string): boolean {
+export function decideContainment(
+  { contain, yesSandbox }: Containment,
+  spec: Reach,
+  needForOwnHosts?: string,
+): boolean {
   const running = spec.server?.url;
   const remote = remoteIn(spec);
   const why =
@@ -260,17 +268,18 @@ export function containment({ contain, yesSandbox }: Containment, spec: Reach, n
 }
 
 const failureFrom = (path: string): SavedFailure =>
-  fileFrom(path, { name: 'saved failure of effects', read: bySchema(EFFECTS.failureSchema) });
+  readDocumentOrThrow(path, { name: 'saved failure of effects', read: readerFromSchema(EFFECTS.failureSchema) });
 
 function planOf(target: string, digest: string | null, spec: EffectsSpec, options: EffectsOptions): EffectsPlan {
   const { schedule, corpus, runs } = options;
   const depth = integerFrom('--depth', options.depth ?? (runs === undefined ? DEPTH : 3), 1, 3);
   if (runs !== undefined && depth < 3)
     throw usageError('--runs is the number of schedules with three faults: it needs --depth 3');
-  const only = schedule === undefined ? null : (isFolder(schedule) ? filesOf(schedule) : [schedule]).map(failureFrom);
-  const saved = only !== null || corpus === undefined ? [] : filesOf(corpus).map(failureFrom);
+  const only =
+    schedule === undefined ? null : (isFolder(schedule) ? documentsInCorpus(schedule) : [schedule]).map(failureFrom);
+  const saved = only !== null || corpus === undefined ? [] : documentsInCorpus(corpus).map(failureFrom);
   const samples = depth < 3 ? 0 : integerFrom('--runs', runs ?? SAMPLES, 1, 1_000_000);
-  const isContained = containment(options, spec, EFFECTS.needForOwnHosts(spec));
+  const isContained = decideContainment(options, spec, EFFECTS.needForOwnHosts(spec));
   const powerLoss = options.powerLoss === true || only?.some((each) => each.options !== undefined) === true;
   return {
     role: EFFECTS.name,

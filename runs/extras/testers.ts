@@ -20,7 +20,7 @@ export const EFFECTS_TESTER: Tester = {
   target: 'FILE',
   failureKind: 'effects-failure',
   planSchema: EFFECTS.planSchema,
-  obeys: (option) => ONLY_FOR_EFFECTS.test(option) || ALSO_FOR_EFFECTS.test(option),
+  acceptsOption: (option) => ONLY_FOR_EFFECTS.test(option) || ALSO_FOR_EFFECTS.test(option),
   test: async (file, options) => (await import('./effects.ts')).testEffects(file, options as EffectsOptions),
   merged: EFFECTS.merged,
 };
@@ -30,11 +30,11 @@ export const PARTY_TESTER: Tester = {
   target: 'TARGET',
   failureKind: PARTY.failureKind,
   planSchema: z.unknown(),
-  obeys: (option) => ONLY_FOR_PARTIES.test(option) || ALSO_FOR_PARTIES.test(option),
+  acceptsOption: (option) => ONLY_FOR_PARTIES.test(option) || ALSO_FOR_PARTIES.test(option),
   test: async (target, options) => (await import('./own-models/party.ts')).testParty(target, options as PartyOptions),
   merged: () => Promise.reject(badInput('a test of a party has no shards')),
   async roleFrom(options) {
-    const { systemGiven, testedRoleOf } = await import('./own-models/tested-role.ts');
-    return PARTY.roleOf(testedRoleOf(systemGiven(options), options.as));
+    const { loadSystemOfOptions, testedRoleOf } = await import('./own-models/tested-role.ts');
+    return PARTY.roleOf(testedRoleOf(loadSystemOfOptions(options), options.as));
   },
 };

@@ -7,8 +7,8 @@ import type { MutationAlias } from '../../model/mutation-aliases.ts';
 import type { MainResult, PlanSearch } from '../../properties/results/main-result.ts';
 import { COMPOSITE_THEOREMS, TASK_THEOREMS, type Theorem } from '../../properties/theorems.ts';
 import { hashOf } from '../../sims/run/observations/observation-ids.ts';
-import { STRICT_EXAMPLE, taskExample } from '../inputs/examples.ts';
-import { detailsOf } from './details.ts';
+import { STRICT_EXAMPLE_PATH, taskExample } from '../inputs/examples.ts';
+import { checkWithoutThrowing } from './details.ts';
 import { compositeModel, type Model, taskModel } from './models.ts';
 
 type AnyModel = Model<string, object>;
@@ -23,7 +23,7 @@ export interface Claim extends Theorem {
 /** One transaction that pays, books and notifies. */
 const INVOICE = {
   reference: 'reference',
-  modelUnder: (draft: string): AnyModel => compositeModel(STRICT_EXAMPLE, { draft }),
+  modelUnder: (draft: string): AnyModel => compositeModel(STRICT_EXAMPLE_PATH, { draft }),
 };
 /** A purchase that one agent hands to another, with a budget. */
 const PURCHASE = {
@@ -59,7 +59,7 @@ export async function searchPlans(
 ): Promise<PlanSearch> {
   const model = claims[0].modelUnder(draft);
   const properties = claims.map(({ property }) => property);
-  const details = await detailsOf(propertyOf(model, claims), { seed: hashOf(seed), numRuns: mostPlans });
+  const details = await checkWithoutThrowing(propertyOf(model, claims), { seed: hashOf(seed), numRuns: mostPlans });
   const searched = { draft, properties, plans: details.numRuns };
   if (details.counterexample === null) return { ...searched, verdict: 'held', counterexample: null };
   const [plan] = details.counterexample;

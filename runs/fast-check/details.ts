@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 
 /** Searches and shrinks as `fc.assert` does, but a failure is a result and not an error. */
-export async function detailsOf<Values>(
+export async function checkWithoutThrowing<Values>(
   property: fc.Property<Values>,
   parameters: fc.Parameters<Values> = {},
 ): Promise<fc.RunDetails<Values>> {

@@ -12,7 +12,7 @@ import { WIRE_FAULTS } from '../../conformance/hooks/schedules/kit-run.ts';
 import { WAIT } from '../../conformance/hooks/schedules/scheduled-wait.ts';
 import { kindOfUrl } from '../../conformance/hooks/stores/sql/sources.ts';
 import type { HookName } from '../../conformance/kit/sink/hooks.ts';
-import { concatenated, inPercent, type Lists, plainRecord } from './lists.ts';
+import { concatenated, type ListArbitrary, listWithPercentChance, plainRecord } from './lists.ts';
 
 export interface HooksSchedule {
   /** What the coordinator wants for `key-1`, `key-2` and so on. A key that is not reserved is aborted all the same. */
@@ -51,7 +51,7 @@ const STATEMENT = fc.oneof(
 /** Draws the number of a write, for a store without SQL. A call makes only a few writes there. */
 const WRITE = fc.constantFrom(1, 1, 1, 2, 2, 3, 4, 5, 6);
 
-type Faults = Lists<Injection<string>>;
+type Faults = ListArbitrary<Injection<string>>;
 type Decision = HooksSchedule['scenario']['decisions'][number];
 type DrawnOrder = fc.Arbitrary<{ readonly decision: Decision; readonly faults: readonly Injection<string>[] }>;
 
@@ -62,12 +62,12 @@ const AT_STATEMENTS = SCHEDULED_IN_STORES.filter(({ at }) => at.includes('statem
 function stopIn(hook: string, percent: number, rows = AT_STATEMENTS, number: fc.Arbitrary<number> = STATEMENT): Faults {
   const names = rows.flatMap(({ name, hooks }) => (hooks.some((each) => each === hook) ? name : []));
   const at = number.map((nth) => `statement ${nth} of ${hook}#1`);
-  return inPercent(percent, fc.tuple(plainRecord({ at, fault: fc.constantFrom(...names) })));
+  return listWithPercentChance(percent, fc.tuple(plainRecord({ at, fault: fc.constantFrom(...names) })));
 }
 
 /** `at` names the call without its key. `hooksSchedules` adds the key. */
 const faultAt = (at: string, percent: number, names: readonly string[]): Faults =>
-  inPercent(percent, fc.tuple(plainRecord({ at: fc.constant(at), fault: fc.constantFrom(...names) })));
+  listWithPercentChance(percent, fc.tuple(plainRecord({ at: fc.constant(at), fault: fc.constantFrom(...names) })));
 
 function faultsAt(prefix: string, names: readonly string[]): Faults {
   const atEachCall = Object.entries(FAULT_PERCENT).flatMap(([hook, percents]) =>
@@ -76,7 +76,7 @@ function faultsAt(prefix: string, names: readonly string[]): Faults {
   return concatenated(...atEachCall);
 }
 
-const wait = (): Faults => inPercent<Injection<string>>(WAIT_PERCENT, fc.constant([WAIT]));
+const wait = (): Faults => listWithPercentChance<Injection<string>>(WAIT_PERCENT, fc.constant([WAIT]));
 
 /** Draws one order when the options are unknown. Do not change what this draws, since users' seeds depend on it. */
 function orderForAnyHooks(): DrawnOrder {
@@ -150,7 +150,7 @@ function orderFitting(options: HooksOptions): DrawnOrder {
  */
 export function hooksSchedules(options?: HooksOptions): fc.Arbitrary<HooksSchedule> {
   const order = options === undefined ? orderForAnyHooks() : orderFitting(options);
-  const optionalOrder = inPercent(60, fc.tuple(order));
+  const optionalOrder = listWithPercentChance(60, fc.tuple(order));
   return concatenated(optionalOrder, optionalOrder, optionalOrder, optionalOrder)
     .filter((orders) => orders.length > 0)
     .map((orders) => ({

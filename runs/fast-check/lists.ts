@@ -1,10 +1,10 @@
 /** Small fast-check combinators for the arbitraries of this folder. They make lists that are often empty, and that can always shrink to empty. */
 import * as fc from 'fast-check';
 
-export type Lists<Item> = fc.Arbitrary<readonly Item[]>;
+export type ListArbitrary<Item> = fc.Arbitrary<readonly Item[]>;
 
 /** The list in so many of 100 draws, and otherwise an empty one. */
-export const inPercent = <Item>(percent: number, list: Lists<Item>): Lists<Item> =>
+export const listWithPercentChance = <Item>(percent: number, list: ListArbitrary<Item>): ListArbitrary<Item> =>
   fc.oneof(
     { withCrossShrink: true },
     { arbitrary: fc.constant([]), weight: 100 - percent },
@@ -12,11 +12,11 @@ export const inPercent = <Item>(percent: number, list: Lists<Item>): Lists<Item>
   );
 
 /** It has no `minLength`, with which fast-check would keep a last item that the failure does not need. */
-export const upTo = <Item>(most: number, item: fc.Arbitrary<Item>): Lists<Item> =>
+export const listOfAtMost = <Item>(most: number, item: fc.Arbitrary<Item>): ListArbitrary<Item> =>
   fc.array(item, { maxLength: most, size: 'max' });
 
 /** `concat` takes a fraction of the time of `flat`. */
-export const concatenated = <Item>(...lists: readonly Lists<Item>[]): Lists<Item> =>
+export const concatenated = <Item>(...lists: readonly ListArbitrary<Item>[]): ListArbitrary<Item> =>
   fc.tuple(...lists).map((parts) => ([] as Item[]).concat(...parts));
 
 /** An object with the usual prototype, so that fast-check prints it as JSON. */

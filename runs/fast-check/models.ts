@@ -7,7 +7,7 @@ import type { CompositePlanEntry } from '../../sims/systems/composite/plan-entri
 import type { TaskPlanEntry } from '../../sims/systems/delegation/plan-entries.ts';
 import { usageError } from '../input-error.ts';
 import { simulationInputFrom } from '../kinds/index.ts';
-import { PlanRun, type PlanSubject, planSubjectOf } from '../library/fault-plan.ts';
+import { type FaultPlanModel, faultPlanModelOf, PlanRun } from '../library/fault-plan.ts';
 import { type DraftInput, type Input, resolveInputs } from '../library/given.ts';
 import { plansOf } from './plans.ts';
 
@@ -59,7 +59,7 @@ function modelOf<Id extends string, Entry>(
   if (unknown !== undefined) throw usageError(`a model has no option "${unknown}"`, 'It has draft and despiteLint.');
   const asked = resolveInputs(document, { draft });
   const input = simulationInputFrom(asked.file, { ...asked, faults: 'main', despiteLint });
-  const subject = planSubjectOf(input) as PlanSubject<Entry>;
+  const subject = faultPlanModelOf(input) as FaultPlanModel<Entry>;
   if (input.kind !== kind) throw usageError(`${asked.file} is a ${input.kind}, not a ${kind}`);
   return { plans: plansOf(subject.language.kinds), run: (plan) => new PlanRun(subject, plan) };
 }

@@ -15,12 +15,12 @@ import {
   type Composite,
   type CoordinatorRequest,
   childrenIn,
-  EVENTS,
-  METHODS,
+  OUTGOING_METHODS,
   type ScenarioStep,
   type SinkScenario,
+  WEBHOOK_EVENT_TYPES,
 } from '../../conformance/sink/search/scenario.ts';
-import { concatenated, inPercent, type Lists, plainRecord, upTo } from './lists.ts';
+import { concatenated, type ListArbitrary, listOfAtMost, listWithPercentChance, plainRecord } from './lists.ts';
 
 export interface SinkSchedule {
   /** The composites, and what the coordinator, the provider and the operator do with their children. */
@@ -29,7 +29,7 @@ export interface SinkSchedule {
   readonly steps: readonly Injection<string>[];
 }
 
-type Method = (typeof METHODS)[number];
+type Method = (typeof OUTGOING_METHODS)[number];
 type StepArbitrary = fc.Arbitrary<ScenarioStep>;
 
 const DAY_MS = 24 * 3_600_000;
@@ -37,7 +37,8 @@ const DAY_MS = 24 * 3_600_000;
 const LAYOUT = [[0], [1], [2, 3]] as const;
 
 const just = (step: ScenarioStep): StepArbitrary => fc.constant(step);
-const maybe = (percent: number, step: StepArbitrary): Lists<ScenarioStep> => inPercent(percent, fc.tuple(step));
+const maybe = (percent: number, step: StepArbitrary): ListArbitrary<ScenarioStep> =>
+  listWithPercentChance(percent, fc.tuple(step));
 const decision = fc.constantFrom('COMMIT', 'ABORT');
 
 const messageTo = (child: fc.Arbitrary<number>): fc.Arbitrary<CoordinatorRequest> =>
@@ -61,7 +62,7 @@ const outage: StepArbitrary = plainRecord({
     ['world.post'],
     ['world.post', 'world.lookup'],
     ['world.release'],
-    [...METHODS],
+    [...OUTGOING_METHODS],
   ),
   how: fc.constantFrom('unreachable', 'request lost', 'reply lost'),
 });
@@ -79,7 +80,10 @@ const stepAtAnyTime = (child: fc.Arbitrary<number>): StepArbitrary =>
       weight: 2,
       arbitrary: plainRecord({ do: fc.constant('to its timer'), child, beforeMs: fc.constantFrom(0, 0, 1, 300) }),
     },
-    { weight: 2, arbitrary: plainRecord({ do: fc.constant('event'), child, type: fc.constantFrom(...EVENTS) }) },
+    {
+      weight: 2,
+      arbitrary: plainRecord({ do: fc.constant('event'), child, type: fc.constantFrom(...WEBHOOK_EVENT_TYPES) }),
+    },
     {
       weight: 3,
       arbitrary: plainRecord({ do: fc.constantFrom('second handle', 'stage another act', 'revoke'), child }),
@@ -117,17 +121,21 @@ function sent(
   child: fc.Arbitrary<number>,
 ): StepArbitrary {
   const other = fc.oneof(messageTo(child), plainRecord({ do: fc.constant('decide'), child, value: decision }));
-  const overlap = plainRecord({ first, at: fc.constantFrom(...calls), others: inPercent(20, upTo(3, other)) });
+  const overlap = plainRecord({
+    first,
+    at: fc.constantFrom(...calls),
+    others: listWithPercentChance(20, listOfAtMost(3, other)),
+  });
   return overlap.map((step) =>
     step.others.length === 0 ? step.first : { do: 'overlap', ...step, others: [...step.others] },
   );
 }
 
 /** The phases of one composite, from its first prepare to the messages that come after its end. */
-function phasesOf(children: readonly number[]): Lists<readonly ScenarioStep[]> {
+function phasesOf(children: readonly number[]): ListArbitrary<readonly ScenarioStep[]> {
   const anyChild = fc.constantFrom(...children);
   const value = fc.constantFrom('COMMIT', 'COMMIT', 'ABORT');
-  const toEach = (percent: number, step: (child: fc.Arbitrary<number>) => StepArbitrary): Lists<ScenarioStep> =>
+  const toEach = (percent: number, step: (child: fc.Arbitrary<number>) => StepArbitrary): ListArbitrary<ScenarioStep> =>
     concatenated(...children.map((child) => maybe(percent, step(fc.constant(child)))));
   const prepare = (child: fc.Arbitrary<number>): StepArbitrary =>
     sent(plainRecord({ do: fc.constant('prepare'), child }), ['world.reserve', 'log.read'], anyChild);
@@ -139,16 +147,16 @@ function phasesOf(children: readonly number[]): Lists<readonly ScenarioStep[]> {
     plainRecord({ do: fc.constant('post beside'), child: anyChild }),
   );
   return fc.tuple(
-    inPercent(60, upTo(2, beforePrepare(anyChild))),
+    listWithPercentChance(60, listOfAtMost(2, beforePrepare(anyChild))),
     toEach(95, prepare),
-    inPercent(50, upTo(2, stepAtAnyTime(anyChild))),
+    listWithPercentChance(50, listOfAtMost(2, stepAtAnyTime(anyChild))),
     maybe(65, plainRecord({ do: fc.constant('decide'), child: anyChild, value })),
     maybe(30, outage),
     toEach(70, tell),
-    upTo(4, stepAtAnyTime(anyChild)),
+    listOfAtMost(4, stepAtAnyTime(anyChild)),
     maybe(15, lastingFault),
-    concatenated(maybe(40, just({ do: 'outage ends' })), upTo(2, stepAtAnyTime(anyChild))),
-    concatenated(maybe(50, just({ do: 'settle' })), maybe(40, stop), upTo(2, messageTo(anyChild))),
+    concatenated(maybe(40, just({ do: 'outage ends' })), listOfAtMost(2, stepAtAnyTime(anyChild))),
+    concatenated(maybe(50, just({ do: 'settle' })), maybe(40, stop), listOfAtMost(2, messageTo(anyChild))),
   );
 }
 
@@ -176,16 +184,16 @@ const FAULT_PERCENT: Readonly<Record<Method, readonly number[]>> = {
   'world.lookup': [40, 30],
 };
 
-export const CALL_OF_SINK: RegExp = new RegExp(`^child [1-9]\\d* (${METHODS.join('|')})#[1-9]\\d*$`);
+export const CALL_OF_SINK: RegExp = new RegExp(`^child [1-9]\\d* (${OUTGOING_METHODS.join('|')})#[1-9]\\d*$`);
 
-function faultsOf(child: number): Lists<Injection<string>> {
-  const atEachCall = METHODS.flatMap((method) =>
+function faultsOf(child: number): ListArbitrary<Injection<string>> {
+  const atEachCall = OUTGOING_METHODS.flatMap((method) =>
     FAULT_PERCENT[method].map((percent, index) => {
       const at = fc.constant(`child ${child + 1} ${method}#${index + 1}`);
-      return inPercent(percent, fc.tuple(plainRecord({ at, fault: fc.constantFrom(...faultsAt(method)) })));
+      return listWithPercentChance(percent, fc.tuple(plainRecord({ at, fault: fc.constantFrom(...faultsAt(method)) })));
     }),
   );
-  return inPercent(75, concatenated(...atEachCall));
+  return listWithPercentChance(75, concatenated(...atEachCall));
 }
 
 type Traits = Omit<Composite, 'children'>;
@@ -193,15 +201,21 @@ type Traits = Omit<Composite, 'children'>;
 /** Draws the optional fields of each composite: its TTL, its acts, and ids that are easy to confuse. They shrink to none. */
 function traits(): fc.Arbitrary<readonly Traits[]> {
   const ofAll = concatenated<Traits>(
-    inPercent(30, fc.tuple(plainRecord({ ttlMs: fc.constantFrom(1_000, 60_000, 40 * DAY_MS, 2 ** 32 + 1_000) }))),
-    inPercent(
+    listWithPercentChance(
+      30,
+      fc.tuple(plainRecord({ ttlMs: fc.constantFrom(1_000, 60_000, 40 * DAY_MS, 2 ** 32 + 1_000) })),
+    ),
+    listWithPercentChance(
       80,
       fc.tuple(plainRecord({ acts: fc.oneof({ weight: 4, arbitrary: fc.nat(99) }, fc.constant('equal')) })),
     ),
-    inPercent(35, fc.tuple(plainRecord({ handleIds: fc.constantFrom('long', 'punctuated') }))),
+    listWithPercentChance(35, fc.tuple(plainRecord({ handleIds: fc.constantFrom('long', 'punctuated') }))),
   );
-  const twins = inPercent(60, fc.oneof(...CONFUSABLE_COMPOSITES.map((pairs) => fc.constantFrom(...pairs))));
-  const siblings = inPercent(30, fc.constantFrom(...CONFUSABLE_SIBLINGS.map((ids) => [{ childIds: ids.slice(0, 2) }])));
+  const twins = listWithPercentChance(60, fc.oneof(...CONFUSABLE_COMPOSITES.map((pairs) => fc.constantFrom(...pairs))));
+  const siblings = listWithPercentChance(
+    30,
+    fc.constantFrom(...CONFUSABLE_SIBLINGS.map((ids) => [{ childIds: ids.slice(0, 2) }])),
+  );
   return fc
     .tuple(ofAll, twins, siblings)
     .map(([shared, [first, second], [third]]) =>
@@ -219,8 +233,8 @@ function traits(): fc.Arbitrary<readonly Traits[]> {
 export function sinkSchedules(): fc.Arbitrary<SinkSchedule> {
   const phasesOfComposites = fc.tuple(
     phasesOf(LAYOUT[0]),
-    inPercent(60, phasesOf(LAYOUT[1])),
-    inPercent(35, phasesOf(LAYOUT[2])),
+    listWithPercentChance(60, phasesOf(LAYOUT[1])),
+    listWithPercentChance(35, phasesOf(LAYOUT[2])),
   );
   const faults = concatenated(...LAYOUT.flat().map(faultsOf));
   return fc.tuple(phasesOfComposites, faults, traits()).map(([phases, injections, traitsOf]) => {

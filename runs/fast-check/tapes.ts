@@ -9,7 +9,7 @@ import { usageError } from '../input-error.ts';
 import { simulationInputFrom } from '../kinds/index.ts';
 import type { SimulationInput } from '../kinds/kind.ts';
 import { type DraftInput, type Input, resolveInputs } from '../library/given.ts';
-import { beginWithOptions } from '../library/option-names.ts';
+import { removeOldOutputsAndCheckOptions } from '../library/option-names.ts';
 import { Schedules } from './arbitrary.ts';
 import type { ModelOptions } from './models.ts';
 import { ScheduleSimulator } from './schedule-simulator.ts';
@@ -24,7 +24,7 @@ export function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   document: Input,
   options: ScheduleOptions,
 ): Schedules<Id, Kind> {
-  beginWithOptions('an arbitrary of schedules', options);
+  removeOldOutputsAndCheckOptions('an arbitrary of schedules', options);
   const { draft = 'reference', faults = 'main', despiteLint = false } = options;
   const subjectUnder = (under: Input): SimulationInput => {
     const asked =

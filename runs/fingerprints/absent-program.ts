@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import type { RunRecord } from '../../reports/index.ts';
-import { wordsOf } from './target-files.ts';
+import { shellWordsOf } from './target-files.ts';
 
 /** The line that such a run has under `Not seen`. Records store this text, and `lackedItsProgram` compares it. */
 export const NO_PROGRAM = 'the target itself: its program is not on this machine';
@@ -12,9 +12,9 @@ export const NO_PROGRAM = 'the target itself: its program is not on this machine
 export function hasNoProgram(target: string): boolean {
   const [, command] = /^stdio:(.*)$/s.exec(target) ?? [];
   if (command === undefined) return false;
-  const program = wordsOf(command).find((word) => word !== 'env' && !/^\w+=/.test(word)) ?? '';
+  const program = shellWordsOf(command).find((word) => word !== 'env' && !/^\w+=/.test(word)) ?? '';
   const { status } = spawnSync('/bin/sh', ['-c', 'command -v -- "$1"', 'sh', program], { stdio: 'ignore' });
   return status !== null && status !== 0;
 }
 
-export const neverBegan = ({ about }: RunRecord): boolean => about.some(({ value }) => value === NO_PROGRAM);
+export const lackedItsProgram = ({ about }: RunRecord): boolean => about.some(({ value }) => value === NO_PROGRAM);

@@ -9,15 +9,15 @@ import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
-import type { AskedFile, OtherFiles, RunRecord, Since } from '../../reports/index.ts';
-import { chunksOf, isDocumentName, namesIn } from '../files.ts';
+import type { ChangesSinceRun, FileWithDigest, OtherFiles, RunRecord } from '../../reports/index.ts';
+import { chunksOf, entriesOfFolder, isDocumentName } from '../files.ts';
 import { fileOfDraft } from '../inputs/drafts/draft-file.ts';
-import { RUNS } from '../store/run-folders.ts';
+import { RUNS_FOLDER } from '../store/run-folders.ts';
 import { VERSION } from '../version.ts';
-import { withImported } from './imported-files.ts';
-import { isOurs } from './own-files.ts';
+import { withImportedFiles } from './imported-files.ts';
+import { isFileOfThisTool } from './own-files.ts';
 import { checkoutRoot } from './repository.ts';
-import { isBelow, isFolder, nameOfFile } from './target-files.ts';
+import { isFolder, isRelativePathInside, pathForRecord } from './target-files.ts';
 
 interface OptionsWithFiles {
   readonly draft?: string;
@@ -29,16 +29,16 @@ interface OptionsWithFiles {
 /** Returns the files and folders that these options name. A draft file comes with the files that it imports. */
 export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: OptionsWithFiles): readonly string[] {
   const ofSchedules = [corpus, schedule].filter((path) => typeof path === 'string');
-  return [...withImported(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...ofSchedules];
+  return [...withImportedFiles(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...ofSchedules];
 }
 
 /** If a folder would take the record beyond this many files, only the folder's digest is stored, and a changed file in it cannot be named. */
 const MOST_LISTED = 1_000;
 
 /** Returns the digest of each path, and of each file in a folder. A path that cannot be read is left out. */
-export function digestedFiles(paths: readonly string[]): readonly AskedFile[] {
+export function digestedFiles(paths: readonly string[]): readonly FileWithDigest[] {
   const all = new Map<string, string>();
-  for (const path of new Set(paths.map(nameOfFile))) {
+  for (const path of new Set(paths.map(pathForRecord))) {
     const digest = digestOf(path);
     if (digest === undefined) continue;
     all.set(path, digest);
@@ -48,10 +48,10 @@ export function digestedFiles(paths: readonly string[]): readonly AskedFile[] {
   return [...all].map(([path, digest]) => ({ path, digest }));
 }
 
-export const isAsItWas = ({ path, digest }: AskedFile): boolean => digestOf(path) === digest;
+export const hasUnchangedDigest = ({ path, digest }: FileWithDigest): boolean => digestOf(path) === digest;
 
 /** Returns one digest for all files, which does not depend on their paths, or null if there are none. */
-export function digestOfAll(files: readonly AskedFile[]): string | null {
+export function digestOfAll(files: readonly FileWithDigest[]): string | null {
   return files.length === 0 ? null : actDigest(files.map(({ digest }) => digest));
 }
 
@@ -59,7 +59,7 @@ export function digestOfAll(files: readonly AskedFile[]): string | null {
 function placesOf(record: string, header: RunRecord['header']): readonly string[] {
   const folder = dirname(resolve(record));
   return [
-    ...(folder.endsWith(join(sep, RUNS)) ? [dirname(dirname(folder))] : []),
+    ...(folder.endsWith(join(sep, RUNS_FOLDER)) ? [dirname(dirname(folder))] : []),
     ...(header.folder === undefined ? [] : [join(checkoutRoot(), header.folder)]),
     '',
   ];
@@ -84,7 +84,7 @@ export function comparedPaths(record: string, { header }: RunRecord): ReadonlySe
 }
 
 /** Says which files of a run have changed or are missing, and whether another release has made the record. `record` is the record's path. */
-export function fileChangesSince(record: string, { header }: RunRecord): Since {
+export function fileChangesSince(record: string, { header }: RunRecord): ChangesSinceRun {
   const places = placesOf(record, header);
   const now = header.files.map(({ path, digest }) => {
     const found = places.map((place) => resolve(place, path)).find(existsSync);
@@ -105,7 +105,7 @@ export function fileChangesSince(record: string, { header }: RunRecord): Since {
  * Compares the files of a run with those that a policy means. A folder is asked only if it has the first file, which is
  * the program or the document: a gate may also run in a folder that has none of them.
  */
-export function otherFilesOf({ header }: RunRecord, policyFolder: string): OtherFiles {
+export function filesDifferingForPolicy({ header }: RunRecord, policyFolder: string): OtherFiles {
   const [first] = header.files;
   const differingIn = (...folders: readonly string[]): readonly string[] => {
     const folder = folders.find((each) => first !== undefined && existsSync(resolve(each, first.path)));
@@ -123,8 +123,12 @@ export function otherFilesOf({ header }: RunRecord, policyFolder: string): Other
 const removed = (path: string): string => `${path} (removed)`;
 
 /** Names the files that a folder has gained or lost. A changed file is reported by its own entry. */
-function changesIn({ path: folder, digest }: AskedFile, found: string, files: readonly AskedFile[]): readonly string[] {
-  const listed = files.filter(({ path }) => isBelow(relative(folder, path)));
+function changesIn(
+  { path: folder, digest }: FileWithDigest,
+  found: string,
+  files: readonly FileWithDigest[],
+): readonly string[] {
+  const listed = files.filter(({ path }) => isRelativePathInside(relative(folder, path)));
   /** The record does not list exactly the files of this folder, so only the folder can be named. */
   if (digestOfContents(listed.map((each) => [relative(folder, each.path), each.digest])) !== digest) return [folder];
   const before = new Set(listed.map(({ path }) => path));
@@ -158,12 +162,12 @@ function contentsOf(folder: string, seen = new Map<string, string | null>()): Co
   const known = seen.get(real);
   if (known !== undefined) return known === null ? [] : [['', known]];
   seen.set(real, null);
-  const names = namesIn(folder).filter((name) => !WRITTEN.test(name));
+  const names = entriesOfFolder(folder).filter((name) => !WRITTEN.test(name));
   const contents = names.toSorted().flatMap((name): Contents => {
     const path = join(folder, name);
     if (isFolder(path)) return contentsOf(path, seen).map(([each, digest]) => [join(name, each), digest]);
     /** A link to nothing is as good as no file. */
-    return !existsSync(path) || isOurs(path) ? [] : [[name, digestOf(path) ?? '']];
+    return !existsSync(path) || isFileOfThisTool(path) ? [] : [[name, digestOf(path) ?? '']];
   });
   seen.set(real, digestOfContents(contents));
   return contents;

@@ -7,14 +7,14 @@ import { pathsLike, type TestForm } from '../../properties/results/test-form.ts'
 import type { ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
 import { isDocumentName } from '../files.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
-import { formOfDraft } from './system-form.ts';
-import { formOf } from './test-form.ts';
+import { normalFormOfDraft } from './system-form.ts';
+import { normalFormOf } from './test-form.ts';
 
 /** If `faults` is a scenario file, the scenario is a part of the form. Its faults and limits are left out, since the policy bounds those separately. */
-export function formOfCampaign({ system, plan }: ReadPlan, faults = ''): TestForm | undefined {
-  const ofDraft = 'draft' in system ? formOfDraft(system.draft as Draft | FamilyDraft, plan.act) : undefined;
+export function normalFormOfCampaign({ system, plan }: ReadPlan, faults = ''): TestForm | undefined {
+  const ofDraft = 'draft' in system ? normalFormOfDraft(system.draft as Draft | FamilyDraft, plan.act) : undefined;
   const form = kindRecordedAs(plan.kind).formOf?.(system) ?? ofDraft;
   if (!isDocumentName(faults)) return form;
   const bounded = pathsLike(`scenario.(faults|${SCENARIO_LIMITS.join('|')})`);
-  return { ...form, ...formOf({ scenario: plan.scenarios }, bounded) };
+  return { ...form, ...normalFormOf({ scenario: plan.scenarios }, bounded) };
 }

@@ -3,12 +3,12 @@
  * `n <= MAX` gets another digest when `MAX` changes, wherever `MAX` is defined. Policies store these digests, so the output of `digestibleValueOf` must not
  * change.
  *
- * A function with the field `conditions` is our wrapper around the author's conditions, so only its `kind` and those are read. `attempt` returns undefined if
+ * A function with the field `conditions` is our wrapper around the author's conditions, so only its `kind` and those are read. `undefinedIfThrows` returns undefined if
  * its callback throws.
  */
 import assert from 'node:assert';
 import util from 'node:util';
-import { attempt } from '../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../conformance/io/launch/tree.ts';
 import { xstate } from '../../model/composite/draft-imports.ts';
 import { internalsOf } from './internals.ts';
 
@@ -47,7 +47,7 @@ export function namesUsedBy(code: unknown): readonly string[] {
 }
 
 /** Returns the captured values that a function uses. For `limits.max`, only that field counts, unless it is a method that uses `this`. */
-export function usedBy(code: unknown): readonly unknown[] {
+export function capturedValuesUsedBy(code: unknown): readonly unknown[] {
   const scopes = scopesOf(code);
   return namesUsedBy(code).flatMap((use) => {
     const [name = '', ...members] = use.split('.');
@@ -63,7 +63,7 @@ export function usedBy(code: unknown): readonly unknown[] {
 }
 
 /** JSON that is equal for equal values. A machine is what is tested, and no part of the test. */
-export function meaningOf(value: unknown, seen = new Map<unknown, number>(), depth = 0): unknown {
+export function digestibleValueOf(value: unknown, seen = new Map<unknown, number>(), depth = 0): unknown {
   if (Object(value) !== value || value instanceof RegExp) return `${typeof value} ${String(value)}`;
   if (LIBRARY_FUNCTIONS.has(value) || depth > MAX_DEPTH) return 'a library';
   if (value instanceof Date) return value.getTime();
@@ -73,11 +73,11 @@ export function meaningOf(value: unknown, seen = new Map<unknown, number>(), dep
   if (isMachine(object)) return 'a machine';
   /** A getter may throw. */
   const inner = (each: unknown): unknown =>
-    attempt(() => meaningOf(each, seen, depth + Number(typeof value === 'function')));
+    undefinedIfThrows(() => digestibleValueOf(each, seen, depth + Number(typeof value === 'function')));
   if (typeof value === 'function')
     return 'conditions' in value
       ? inner([object.kind, value.conditions])
-      : [tokensOf(String(value)), inner(attempt(() => usedBy(value)))];
+      : [tokensOf(String(value)), inner(undefinedIfThrows(() => capturedValuesUsedBy(value)))];
   if (Array.isArray(value) || value instanceof Map || value instanceof Set) return [...value].map(inner);
   return Object.keys(object)
     .sort()

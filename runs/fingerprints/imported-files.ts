@@ -7,9 +7,9 @@ import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { createJiti } from 'jiti';
-import { namesIn } from '../files.ts';
-import { isOurs } from './own-files.ts';
-import { INSTALLED, isFile, textOf } from './target-files.ts';
+import { entriesOfFolder } from '../files.ts';
+import { isFileOfThisTool } from './own-files.ts';
+import { INSTALLED_PACKAGE_PATH, isFile, textOf } from './target-files.ts';
 
 const CODE = /\.[cm]?[jt]sx?$/;
 /**
@@ -26,9 +26,9 @@ function importedBy(file: string): readonly string[] {
     const beside = join(dirname(file), name);
     if (isComputed !== undefined) {
       const folder = dirname(`${beside}*`);
-      const paths = namesIn(folder).map((each) => join(folder, each));
+      const paths = entriesOfFolder(folder).map((each) => join(folder, each));
       return paths.filter(
-        (path) => path.startsWith(beside) && (CODE.test(path) || (path.endsWith('.json') && !isOurs(path))),
+        (path) => path.startsWith(beside) && (CODE.test(path) || (path.endsWith('.json') && !isFileOfThisTool(path))),
       );
     }
     const create = createRequire(import.meta.url)('jiti').createJiti as typeof createJiti;
@@ -38,10 +38,11 @@ function importedBy(file: string): readonly string[] {
 }
 
 /** Returns the files with all that they import, directly or not. The imports of an installed package are not followed. */
-export function withImported(files: readonly string[]): readonly string[] {
+export function withImportedFiles(files: readonly string[]): readonly string[] {
   const all = new Set(files.map((file) => resolve(file)));
   const { size } = all;
-  const isOwn = (file: string) => !INSTALLED.test(file) || files.some((each) => INSTALLED.test(each));
+  const isOwn = (file: string) =>
+    !INSTALLED_PACKAGE_PATH.test(file) || files.some((each) => INSTALLED_PACKAGE_PATH.test(each));
   for (const file of all)
     if (CODE.test(file) && isOwn(file)) for (const other of importedBy(file).filter(isFile)) all.add(other);
   return [...files, ...[...all].slice(size).map((file) => relative('', file))];

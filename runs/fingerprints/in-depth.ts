@@ -6,10 +6,10 @@
  * A function with the field `conditions` is our wrapper around the author's conditions, so only its `kind` and those are read.
  */
 import { types } from 'node:util';
-import { isLibraryFunction, isMachine, MAX_DEPTH, namesUsedBy, tokensOf, usedBy } from './closure.ts';
+import { capturedValuesUsedBy, isLibraryFunction, isMachine, MAX_DEPTH, namesUsedBy, tokensOf } from './closure.ts';
 import { internalsOf } from './internals.ts';
 
-export type InDepth =
+export type HiddenPartsReading =
   /** `closure.ts` reads all of it. */
   | { readonly kind: 'plain' }
   | { readonly kind: 'read'; readonly meaning: unknown }
@@ -28,7 +28,7 @@ const NATIVE = /\{\s*\[native code\]\s*\}$/;
 const ARROW = /^(async\s*)?(\(|[\p{ID_Continue}$]+\s*=>)/u;
 const MAX_FUNCTIONS = 300;
 
-export function inDepth(value: unknown): InDepth {
+export function readHiddenParts(value: unknown): HiddenPartsReading {
   const reading = new Reading();
   try {
     const meaning = reading.meaningOf(value, 0);
@@ -90,7 +90,7 @@ class Reading {
     if (NATIVE.test(text)) return [text];
     const uses = namesUsedBy(code);
     if (uses.some(leadsOutside) || hasHiddenThis(text, uses)) opaque();
-    return [tokensOf(text).join(' '), ...usedBy(code), ...this.beyond(privateFieldsIn(internals))];
+    return [tokensOf(text).join(' '), ...capturedValuesUsedBy(code), ...this.beyond(privateFieldsIn(internals))];
   }
 
   /** Returns the names and values of an object's own properties, sorted, without those that every function or array has. */

@@ -3,7 +3,7 @@
  * digests, wherever they lie. A file is recognised by its extension together with its content.
  */
 import { fstatSync, type Stats } from 'node:fs';
-import { attempt } from '../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../conformance/io/launch/tree.ts';
 import { utf8Of } from '../../model/files/encoding.ts';
 import { LIMITS } from '../../model/input.ts';
 import { OUR_JUNIT, OUR_PAGE } from '../earlier-outputs.ts';
@@ -32,12 +32,14 @@ function decoded(path: string): string {
   return bytes.ok ? new TextDecoder().decode(bytes.value) : '';
 }
 
-export function isOurs(path: string, read: (path: string) => string = decoded): boolean {
+export function isFileOfThisTool(path: string, read: (path: string) => string = decoded): boolean {
   const signatures = SIGNATURES.filter(([name]) => name.test(path));
   const text = signatures.length === 0 ? '' : read(path);
   return signatures.some(([, content]) => content.test(text));
 }
 
 /** Whether this process prints into that file. It is a report too, although it may still be empty. */
-export const isOwnOutput = ({ dev, ino }: Stats): boolean =>
-  [1, 2].map((stream) => attempt(() => fstatSync(stream))).some((each) => each?.dev === dev && each.ino === ino);
+export const isOwnStdoutOrStderr = ({ dev, ino }: Stats): boolean =>
+  [1, 2]
+    .map((stream) => undefinedIfThrows(() => fstatSync(stream)))
+    .some((each) => each?.dev === dev && each.ino === ino);

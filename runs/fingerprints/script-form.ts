@@ -5,7 +5,7 @@
 import { dirname, resolve } from 'node:path';
 import { leavesOf } from '../../conformance/io/values.ts';
 import { ITS_SCRIPT, type TestForm } from '../../properties/results/test-form.ts';
-import { INSTALLED, isFile, textOf, wordsOf } from './target-files.ts';
+import { INSTALLED_PACKAGE_PATH, isFile, shellWordsOf, textOf } from './target-files.ts';
 import { shortDigest } from './test-form.ts';
 
 /** Matches the dotted path of a field that holds a command, such as `services.shop.run`. */
@@ -16,7 +16,7 @@ const OF_TEST = /^(client|(effects|given|books|always|ledger)\..+)$|(probe|sandb
 const SCRIPT = /\.([cm]?[jt]s|py|rb|php|pl|(ba|z)?sh|go|java|kts?|exs|lua|sql|jq|awk|hurl|http)$/;
 
 /** `fields` is the content of the file at `path`, or the options of a test. The result maps each command to the digest of its scripts. */
-export function formOfScripts(fields: object, path = '.'): TestForm {
+export function normalFormOfScripts(fields: object, path = '.'): TestForm {
   const here = resolve(dirname(path));
   const from = (folder: string, word: string) =>
     resolve(
@@ -31,14 +31,16 @@ export function formOfScripts(fields: object, path = '.'): TestForm {
     .filter(([name]) => COMMAND.test(name))
     .map(
       ([name, text]) =>
-        [name, wordsOf(String(text).replace(/^(\w+:)+/, '')).map((word) => from(cwdOf(name), word))] as const,
+        [name, shellWordsOf(String(text).replace(/^(\w+:)+/, '')).map((word) => from(cwdOf(name), word))] as const,
     );
   const program = commands.flatMap(([name, files]) => (OF_TEST.test(name) ? [] : files));
   const isScript = (file: string) =>
     isFile(file) && (SCRIPT.test(file) || (file.startsWith(here) && textOf(file).startsWith('#!')));
   return Object.fromEntries(
     commands.flatMap(([name, files]) => {
-      const scripts = files.filter((file) => !program.includes(file) && !INSTALLED.test(file) && isScript(file));
+      const scripts = files.filter(
+        (file) => !program.includes(file) && !INSTALLED_PACKAGE_PATH.test(file) && isScript(file),
+      );
       const lines = scripts.map((file) => textOf(file).split(/\r?\n/));
       /** Policies store the command of a sandbox under this name. */
       const storedName = name.replace(/\.sandbox$/, '.run');

@@ -8,14 +8,14 @@ import type { FamilyDraft } from '../../model/family/family.ts';
 import { isObjectPrototype } from '../../model/json/plain-object.ts';
 import { isOfXState } from '../../model/machine/written-parts.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
-import { idsOf, usualCapacity } from '../../model/system/model.ts';
+import { defaultNetworkCapacity, partyIdsOfRole } from '../../model/system/model.ts';
 import { parametersOf } from '../../model/system/parameters.ts';
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 import { digestedFiles, digestOfAll, filesOfOptions } from './asked-files.ts';
-import { meaningOf } from './closure.ts';
-import { inDepth } from './in-depth.ts';
+import { digestibleValueOf } from './closure.ts';
+import { readHiddenParts } from './in-depth.ts';
 import { scriptsOf } from './internals.ts';
-import { formOf, shortDigest } from './test-form.ts';
+import { normalFormOf, shortDigest } from './test-form.ts';
 
 /** These paths are left out: the machines and what follows from them, names, and a symmetry that the engine tests. */
 export const LEFT_OUT = pathsLike('(name|names|charts|pieces|unchecked|spare)', 'roles.*.(machine|durable|symmetric)');
@@ -29,8 +29,8 @@ type Entry = readonly [name: string, digest: string];
  * read, and in `OR_ITS_SOURCE` if the source files are digested instead. `file` is the name of the system or draft.
  */
 function entriesOf(name: string, value: unknown, file: string): readonly Entry[] {
-  const plain: Entry = [name, shortDigest(meaningOf(value))];
-  const deep = inDepth(value);
+  const plain: Entry = [name, shortDigest(digestibleValueOf(value))];
+  const deep = readHiddenParts(value);
   if (deep.kind === 'plain') return [plain];
   const shortName = name.slice(0, 100);
   if (deep.kind === 'read') return [plain, [shortName + IN_DEPTH, shortDigest(deep.meaning)]];
@@ -53,7 +53,7 @@ export function digestsByName<Item>(
 }
 
 /** Drops the field `readsOthers` from an event or a fault, since it only turns a warning off. */
-export const withoutMark = (event: object): object =>
+export const withoutReadsOthers = (event: object): object =>
   'when' in event ? Object.fromEntries(Object.entries(event).filter(([field]) => field !== 'readsOthers')) : event;
 
 /** The role of a draft learns the number of children, which is no part of the draft. So its input is digested for this one. */
@@ -65,11 +65,16 @@ function ofRole(
   file: string,
 ): object {
   const { count = 1, input, spontaneous = [], faults = [] } = role;
-  const byType = (each: object) => [String(Object(each).type ?? Object(each).event?.type), withoutMark(each)] as const;
+  const byType = (each: object) =>
+    [String(Object(each).type ?? Object(each).event?.type), withoutReadsOthers(each)] as const;
   return {
     ...role,
     count,
-    input: digestsByName(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id, COMPOSITE)], file),
+    input: digestsByName(
+      partyIdsOfRole(name, role),
+      (id, index) => [`${index + 1}`, input?.(index, id, COMPOSITE)],
+      file,
+    ),
     invokes: digestsByName(Object.entries(role.invokes ?? {}), (entry) => entry, file),
     spontaneous: digestsByName(spontaneous, byType, file),
     faults: digestsByName(faults, byType, file),
@@ -95,10 +100,10 @@ function ofObserver({ config, implementations }: RoleDefinition['machine']): unk
 }
 
 /** `isLossy`: whether messages are lost and repeated if the network does not say. */
-export function formOfDefinition(definition: SystemDefinition, file = '', isLossy = false): TestForm {
+export function normalFormOfDefinition(definition: SystemDefinition, file = '', isLossy = false): TestForm {
   const { roles, network: { order = 'none', capacity, ...network } = {}, faults = {}, within, properties } = definition;
   const { loses = isLossy, repeats = isLossy, timely = false } = network;
-  const extraCapacity = capacity === undefined ? 0 : capacity - usualCapacity(order);
+  const extraCapacity = capacity === undefined ? 0 : capacity - defaultNetworkCapacity(order);
   const fields = {
     ...definition,
     parameters: parametersOf(definition),
@@ -113,18 +118,18 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
       file,
     ),
   };
-  return formOf(fields, LEFT_OUT);
+  return normalFormOf(fields, LEFT_OUT);
 }
 
 /**
  * Makes the form for a draft and the document that it runs. With a draft file, the draft is what is tested, so the document and the switches are the test.
  * With a built-in draft, the document is what is tested, and only its invariants count.
  */
-export function formOfDraft(draft: Draft | FamilyDraft, document?: unknown): TestForm | undefined {
+export function normalFormOfDraft(draft: Draft | FamilyDraft, document?: unknown): TestForm | undefined {
   const { invariants: all, ...rest }: { readonly invariants?: readonly Invariant[] } = Object(document);
   const invariants =
     all &&
-    formOf({
+    normalFormOf({
       invariants: digestsByName(all, (each) => [
         [...each.stands, 'without', ...each.without].join(' ').slice(0, 128),
         each,
@@ -133,6 +138,6 @@ export function formOfDraft(draft: Draft | FamilyDraft, document?: unknown): Tes
   const { written } = draft;
   if (written === undefined) return invariants;
   const open = 'open' in draft ? draft.open : {};
-  const own = formOfDefinition({ roles: {}, properties: {}, ...open } as SystemDefinition, draft.name, true);
-  return { ...formOf({ 'extends or switches': written.from, document: rest }), ...invariants, ...own };
+  const own = normalFormOfDefinition({ roles: {}, properties: {}, ...open } as SystemDefinition, draft.name, true);
+  return { ...normalFormOf({ 'extends or switches': written.from, document: rest }), ...invariants, ...own };
 }

@@ -19,7 +19,7 @@ export interface TargetFiles {
 const INTERPRETER = /(^|\/)(python|pypy|node|nodejs|java|ruby|perl|php|deno|bun|tsx|sh|bash|dash|zsh|env)[\d.]*$/;
 /** Programs that start what no file of this machine shows. */
 const STARTS_ELSEWHERE = /(^|\/)(docker|podman|nerdctl|kubectl|ssh)$/;
-export const INSTALLED = /(^|\/)(node_modules|site-packages|\.?venv)\//;
+export const INSTALLED_PACKAGE_PATH = /(^|\/)(node_modules|site-packages|\.?venv)\//;
 const DATA =
   /\.(json|jsonl|ndjson|ya?ml|toml|ini|cfg|conf|config|env|properties|xml|txt|md|csv|log|db|sqlite\d?|lock|pid|sock|pem|key|crt)$/i;
 
@@ -48,7 +48,7 @@ export function filesOfTarget(target: string, start = ''): TargetFiles {
 }
 
 /** A file and its commands, of which the first runs the program. */
-export function filesOfFile(path: string, commands: readonly string[]): TargetFiles {
+export function fileWithFilesOfCommands(path: string, commands: readonly string[]): TargetFiles {
   const named = commands.map((command) => filesOfCommand(command, dirname(path)));
   return { files: [path, ...named.flatMap(({ files }) => files)], program: named[0]?.program ?? [] };
 }
@@ -58,7 +58,10 @@ export function filesOfCommand(command: string, here = '.', cwd = '.'): TargetFi
   const words = wordsWithPaths(command, here, pathIn(here, cwd, here), new Map());
   const files = [...new Set(words.flatMap(({ paths }) => paths))].filter(isOwn);
   const isElsewhere = words.some(({ word }) => STARTS_ELSEWHERE.test(word));
-  return { files, program: isElsewhere ? [] : files.filter((path) => !DATA.test(path) && !INSTALLED.test(path)) };
+  return {
+    files,
+    program: isElsewhere ? [] : files.filter((path) => !DATA.test(path) && !INSTALLED_PACKAGE_PATH.test(path)),
+  };
 }
 
 function pathIn(folder: string, word: string, here: string): string {
@@ -74,7 +77,7 @@ interface Word {
 
 /** Reads a command as its shell will: it follows `cd`, fills in variables, and enters the argument of `sh -c`. It opens no script. */
 function wordsWithPaths(command: string, here: string, start: string, assigned: Map<string, string>): readonly Word[] {
-  const written = wordsOf(command.replace(PRINTS_FOLDER, () => `\${PWD}`).replace(REDIRECTION, '$1'));
+  const written = shellWordsOf(command.replace(PRINTS_FOLDER, () => `\${PWD}`).replace(REDIRECTION, '$1'));
   let folder = start;
   const variableNamed = (name: string): string | undefined =>
     name === 'PWD' ? resolve(folder) : (assigned.get(name) ?? process.env[name]);
@@ -104,7 +107,7 @@ const withoutState = ({ word, paths }: Word): Word => ({ word, paths: paths.filt
 const mayBeState = (path: string): boolean =>
   STATE.test(path) || (DATA.test(path) && isFile(path) && !isTracked(dirname(path), basename(path)));
 
-export function wordsOf(command: string): readonly string[] {
+export function shellWordsOf(command: string): readonly string[] {
   return (command.match(WORD) ?? []).map((word) =>
     word.replace(QUOTED, (_, escaped, single, double) => escaped ?? single ?? double.replace(/\\(["\\$`])/g, '$1')),
   );
@@ -112,15 +115,17 @@ export function wordsOf(command: string): readonly string[] {
 
 /** Whether a path is a file of the user's project. An absolute path without an extension is an installed program, unless it lies below the working folder. */
 const isOwn = (word: string): boolean =>
-  !INTERPRETER.test(word) && isFile(word) && (/\.\w+$/.test(word) || !isAbsolute(word) || isBelow(relative('', word)));
+  !INTERPRETER.test(word) &&
+  isFile(word) &&
+  (/\.\w+$/.test(word) || !isAbsolute(word) || isRelativePathInside(relative('', word)));
 
-export const isBelow = (path: string): boolean =>
+export const isRelativePathInside = (path: string): boolean =>
   path !== '' && !isAbsolute(path) && path !== '..' && !path.startsWith(`..${sep}`);
 
 /** Returns the path from the working folder if the file lies below it, as code scanning needs. Any other path stays as it is. */
-export function nameOfFile(path: string): string {
+export function pathForRecord(path: string): string {
   const inside = relative('', path);
-  return isBelow(inside) ? inside : path;
+  return isRelativePathInside(inside) ? inside : path;
 }
 
 /** Returns a file's text, or an empty string if the file is binary or very large. */

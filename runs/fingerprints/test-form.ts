@@ -23,7 +23,7 @@ export function shortDigest(value: unknown): string {
 }
 
 /** The form does not depend on layout, on the order of fields or of a list of words, or on whether a single item is in a list. */
-export function formOf(fields: object, leftOut?: RegExp): TestForm {
+export function normalFormOf(fields: object, leftOut?: RegExp): TestForm {
   function entriesOf(path: string, value: unknown): readonly (readonly [string, TestForm[string]])[] {
     if (value === undefined || leftOut?.test(path)) return [];
     const asOneDigest = (all: unknown) => [[path, shortDigest([path, all])] as const];
@@ -66,4 +66,4 @@ const LEFT_OUT: Readonly<Record<string, RegExp>> = {
   system: pathsLike(...ANNOTATIONS, 'parallel', 'limits', 'stores.*.calls'),
 };
 
-export const formOfFile = (role: string, file: object): TestForm => formOf(file, LEFT_OUT[role]);
+export const normalFormOfFile = (role: string, file: object): TestForm => normalFormOf(file, LEFT_OUT[role]);

@@ -6,9 +6,9 @@
 import { hash } from 'node:crypto';
 import { accessSync, constants, existsSync, lstatSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempt } from '../../conformance/io/launch/tree.ts';
-import { type Code, MAX_CHANGES, OUTPUT, REMOVED } from '../../reports/run/identity.ts';
-import { isOurs, isOwnOutput } from './own-files.ts';
+import { undefinedIfThrows } from '../../conformance/io/launch/tree.ts';
+import { MAX_CHANGES, OUTPUT, REMOVED, type RepositoryState } from '../../reports/run/identity.ts';
+import { isFileOfThisTool, isOwnStdoutOrStderr } from './own-files.ts';
 import { git, repositoryRoot } from './repository.ts';
 
 const STORE = /(^|\/)\.finality(-\w+)?(\/|$)/;
@@ -22,7 +22,7 @@ const digestOfJson = (value: unknown): string => hash('sha256', JSON.stringify(v
 const quotedForGit = (path: string): string => `"${path.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 
 /** Undefined if git is not installed, refuses the repository, or ignores the whole folder. */
-export function codeAt(folder = process.cwd()): Code | undefined {
+export function repositoryStateAt(folder = process.cwd()): RepositoryState | undefined {
   const root = repositoryRoot(folder);
   if (root === undefined) return undefined;
   const isIgnored = folder !== root && git(root, ['check-ignore', '-q', folder]) !== undefined;
@@ -31,7 +31,7 @@ export function codeAt(folder = process.cwd()): Code | undefined {
   const entries = status.split('\0').filter((entry) => entry !== '');
   const sources = entries.filter((entry) => !(entry.startsWith('??') && BY_PRODUCT.test(entry.slice(3))));
   const paths = [...new Set(sources.map((entry) => entry.slice(3).replace(/\/$/, '')))]
-    .filter((path) => !STORE.test(path) && !isOurs(join(root, path)))
+    .filter((path) => !STORE.test(path) && !isFileOfThisTool(join(root, path)))
     .sort();
   const all = digestsOf(root, paths);
   if (all === undefined) return undefined;
@@ -42,7 +42,7 @@ export function codeAt(folder = process.cwd()): Code | undefined {
 }
 
 /** These are git's own object ids, so a file keeps its digest when it is committed. */
-function digestsOf(root: string, paths: readonly string[]): Code['changes'] | undefined {
+function digestsOf(root: string, paths: readonly string[]): RepositoryState['changes'] | undefined {
   const special = new Map(paths.map((path) => [path, digestUnlessPlain(root, join(root, path))]));
   const plain = paths.filter((path) => special.get(path) === undefined);
   const ids = plain.length === 0 ? '' : git(root, ['hash-object', '--stdin-paths'], plain.map(quotedForGit).join('\n'));
@@ -52,18 +52,19 @@ function digestsOf(root: string, paths: readonly string[]): Code['changes'] | un
 }
 
 function digestUnlessPlain(root: string, path: string): string | undefined {
-  const stat = attempt(() => lstatSync(path));
+  const stat = undefinedIfThrows(() => lstatSync(path));
   if (stat === undefined) return REMOVED;
   if (stat.isSymbolicLink()) return git(root, ['hash-object', '--stdin'], readlinkSync(path))?.trim();
-  if (isOwnOutput(stat)) return OUTPUT;
-  if (stat.isFile()) return attempt(() => accessSync(path, constants.R_OK) ?? true) ? undefined : 'unreadable';
-  const submodule = existsSync(join(path, '.git')) ? codeAt(path) : undefined;
+  if (isOwnStdoutOrStderr(stat)) return OUTPUT;
+  if (stat.isFile())
+    return undefinedIfThrows(() => accessSync(path, constants.R_OK) ?? true) ? undefined : 'unreadable';
+  const submodule = existsSync(join(path, '.git')) ? repositoryStateAt(path) : undefined;
   if (submodule === undefined) return REMOVED;
   return submodule.changes.length === 0 ? (submodule.commit ?? REMOVED) : digestOfJson(submodule);
 }
 
 /** The files that differ between two states, from the root of the repository. */
-export function changesBetween(root: string, then: Code, now: Code): readonly string[] {
+export function changesBetween(root: string, then: RepositoryState, now: RepositoryState): readonly string[] {
   if (then.tree === now.tree && digestOfJson(then.changes) === digestOfJson(now.changes)) return [];
   const [before, after] = [filesOf(root, then), filesOf(root, now)];
   if (before === undefined || after === undefined)
@@ -72,13 +73,13 @@ export function changesBetween(root: string, then: Code, now: Code): readonly st
     const [was = REMOVED, is = REMOVED] = [before.get(path), after.get(path)];
     if (was === is || was === OUTPUT || is === OUTPUT || STORE.test(path)) return false;
     const asItWas = () => git(root, ['cat-file', 'blob', was]) ?? '';
-    return existsSync(join(root, path)) ? !isOurs(join(root, path)) : !isOurs(path, asItWas);
+    return existsSync(join(root, path)) ? !isFileOfThisTool(join(root, path)) : !isFileOfThisTool(path, asItWas);
   };
   return [...new Set([...before.keys(), ...after.keys()])].filter(hasChanged).sort();
 }
 
 /** Returns those of the changed files that git does not track now, and that the commit of the earlier state lacks too. */
-export function untrackedAmong(root: string, then: Code, changed: readonly string[]): readonly string[] {
+export function untrackedAmong(root: string, then: RepositoryState, changed: readonly string[]): readonly string[] {
   if (changed.length === 0) return [];
   const committed = filesOf(root, { ...then, changes: [] });
   const tracked = git(root, ['ls-files', '-z'])?.split('\0');
@@ -88,12 +89,12 @@ export function untrackedAmong(root: string, then: Code, changed: readonly strin
 }
 
 /** A digest of what these files were in that state, whether they were committed or not. Undefined if the clone lacks the commit. */
-export function digestOfFiles(root: string, code: Code, paths: readonly string[]): string | undefined {
+export function digestOfFiles(root: string, code: RepositoryState, paths: readonly string[]): string | undefined {
   const files = paths.length === 0 ? new Map<string, string>() : filesOf(root, code);
   return files && digestOfJson(paths.map((path) => [path, files.get(path) ?? REMOVED]));
 }
 
-function filesOf(root: string, { tree, changes }: Code): ReadonlyMap<string, string> | undefined {
+function filesOf(root: string, { tree, changes }: RepositoryState): ReadonlyMap<string, string> | undefined {
   const listing = tree === null ? '' : git(root, ['ls-tree', '-rz', tree]);
   if (listing === undefined) return undefined;
   const files = new Map<string, string>();

@@ -2,8 +2,8 @@
  * Parses `finality compare --accept LIST`, which names the properties that the author means to break. A claim of the specification cannot be accepted in this
  * way.
  */
-import { nearestText } from '../../model/nearest-name.ts';
-import { FURTHER_CLAIMS, type Theorem } from '../../properties/theorems.ts';
+import { nearestNameAdvice } from '../../model/nearest-name.ts';
+import { CLAIMS_AS_SEVERE_AS_SPLIT, type Theorem } from '../../properties/theorems.ts';
 import { DISHONEST_COORDINATOR } from '../../reports/text/claims.ts';
 import { usageError } from '../input-error.ts';
 
@@ -18,8 +18,8 @@ export function acceptedFrom(
   const names = [...new Set(list.split(',').map((name) => name.trim()))].sort();
   for (const name of names) {
     if (!known.includes(name))
-      throw usageError(`--accept: these drafts have no rule "${name}"; ${nearestText(name, known)}`);
-    const theorem = [...theorems, ...FURTHER_CLAIMS].find(({ property }) => property === name);
+      throw usageError(`--accept: these drafts have no rule "${name}"; ${nearestNameAdvice(name, known)}`);
+    const theorem = [...theorems, ...CLAIMS_AS_SEVERE_AS_SPLIT].find(({ property }) => property === name);
     if (theorem === undefined) continue;
     const remedy = isOfComposites
       ? 'a draft that gives it up lists what it keeps under `claims`'

@@ -12,18 +12,18 @@ import { actOfDocument, profileOf } from '../../sims/composite/act-of-document.t
 import { EXIT } from '../exit.ts';
 import { InputError } from '../input-error.ts';
 import { notice } from '../notices.ts';
-import { documentFrom, draftUnder } from './documents.ts';
-import { STRICT_EXAMPLE } from './examples.ts';
+import { documentFrom, draftWithProfile } from './documents.ts';
+import { STRICT_EXAMPLE_PATH } from './examples.ts';
 
 /** Values that the caller of the library gave in place of files. */
-export interface Inline {
+export interface InlineInputs {
   readonly document?: object | undefined;
   /** The definition of the draft. */
   readonly definition?: object | undefined;
 }
 
 export interface ReadingOptions {
-  readonly inline?: Inline;
+  readonly inline?: InlineInputs;
   /** Go on with a document that the lint refuses. */
   readonly despiteLint?: boolean;
 }
@@ -53,20 +53,20 @@ export interface CompositeFile {
 
 export function compositeFrom(file: string, asked: Draft, options: ReadingOptions): CompositeFile {
   const document = documentFrom(file, options.inline?.document);
-  holdToLint({ file, findings: lint(document, asked.switches) }, asked, options);
+  throwOnLintErrors({ file, findings: lint(document, asked.switches) }, asked, options);
   const act = actOfDocument(document);
-  if (act.ok) return { document, act: act.value, draft: draftUnder(asked, profileOf(document)) };
+  if (act.ok) return { document, act: act.value, draft: draftWithProfile(asked, profileOf(document)) };
   throw new InputError(file, act.problems);
 }
 
 /** Reads the example on which every mutation is tried. Its lint findings are left to `finality main`. */
-export const strictExample = (): CompositeFile => compositeFrom(STRICT_EXAMPLE, REFERENCE, { despiteLint: true });
+export const strictExample = (): CompositeFile => compositeFrom(STRICT_EXAMPLE_PATH, REFERENCE, { despiteLint: true });
 
 /** Rules that find a name which the model does not have. A run leaves out that name, or the invariant that uses it. */
 const ABOUT_NAMES = ['known-generations', 'dependency-graph', 'invariants-stated', 'invariants-of-effects'];
 
 /** Throws a `LintError` for a finding of the level MUST, unless `despiteLint` is set, and prints the warnings about unknown names. */
-export function holdToLint(result: LintResult, draft: Pick<Draft, 'name'>, options: ReadingOptions): void {
+export function throwOnLintErrors(result: LintResult, draft: Pick<Draft, 'name'>, options: ReadingOptions): void {
   if (options.despiteLint !== true && result.findings.some(({ level }) => level === 'MUST'))
     throw new LintError(result, draft.name);
   for (const { rule, pointer, message } of result.findings)

@@ -6,11 +6,11 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
-import { readSchedule, type SavedSchedule, type Searchable } from '../../conformance/harness/search/saved.ts';
+import { readSchedule, type SavedSchedule, type SearchableRole } from '../../conformance/harness/search/saved.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
 import { editedTables } from '../../model/composite/machines.ts';
-import { bySchema } from '../../model/files/document.ts';
+import { readerFromSchema } from '../../model/files/document.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { readWorkflowDocument, type WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import { isPropertyId } from '../../properties/registry.ts';
@@ -22,20 +22,20 @@ import type { CorpusSchedule } from '../../sims/run/failures/corpus.ts';
 import type { ReadFailure } from '../../sims/run/failures/failure-file.ts';
 import type { System } from '../../sims/system.ts';
 import { EXIT } from '../exit.ts';
-import { isDocumentName, readBytes, shownName, systemReason } from '../files.ts';
+import { fileErrorText, isDocumentName, pathForMessage, readBytes } from '../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
 import { readAnyFailure, systemNamed } from '../kinds/engines.ts';
 import { notice } from '../notices.ts';
-import { FAILURE_FILE, fileFrom } from './document-file.ts';
+import { FAILURE_FILE, readDocumentOrThrow } from './document-file.ts';
 import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.ts';
 import { readCheckingMutation } from './drafts/idle-mutation.ts';
-import { refuseUnfitXState } from './xstate-version.ts';
+import { refuseUnsupportedXStateVersion } from './xstate-version.ts';
 
 /** Parses the bytes of a file with `read`. If the caller has given `value` in place of a file, its JSON is parsed. */
 export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>, value?: object): T {
   const bytes = value === undefined ? readBytes(path) : parsed(Buffer.from(JSON.stringify(value)));
   const document = bytes.ok ? read(bytes.value) : bytes;
-  return orThrow(shownName(path), document);
+  return orThrow(pathForMessage(path), document);
 }
 
 export const documentFrom = (path: string, value?: object): CompositeDocument =>
@@ -47,17 +47,21 @@ export const workflowDocumentFrom = (file: string, value?: object): WorkflowDocu
 /** Reads a policy or a baseline. If `absent` is given, it is returned for a missing file. */
 export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {
   if (absent !== undefined && !existsSync(path)) return absent;
-  return fileFrom(path, {
+  return readDocumentOrThrow(path, {
     name: 'policy or baseline',
     kind: /^(policy|baseline)$/,
-    read: bySchema(schema),
+    read: readerFromSchema(schema),
     namesLines: true,
   });
 }
 
 /** A generated schedule that `finality test` kept. */
-export function scheduleFrom(path: string, role: Searchable): SavedSchedule {
-  return fileFrom(path, { name: 'saved schedule', kind: /schedule$/, read: (value) => readSchedule(role, value) });
+export function scheduleFrom(path: string, role: SearchableRole): SavedSchedule {
+  return readDocumentOrThrow(path, {
+    name: 'saved schedule',
+    kind: /schedule$/,
+    read: (value) => readSchedule(role, value),
+  });
 }
 
 /** The definitions of drafts that were given as values, which are needed again for another profile. */
@@ -68,7 +72,7 @@ const DEFINITIONS = new WeakMap<Draft, object>();
  * charts and not only their tables.
  */
 export function draftFrom(name: string, definition?: object, keepsCharts = false): Draft {
-  refuseUnfitXState();
+  refuseUnsupportedXStateVersion();
   const isFile = isDraftFile(name);
   const read = (asked: string): Parsed<Draft> => {
     if (definition !== undefined) return draftFromValue(asked, definition, keepsCharts);
@@ -100,7 +104,7 @@ export function specialisedDraftFrom(name: string): Draft {
 }
 
 /** Returns the draft with the profile of a document, and prints a note if that changes its name. */
-export function draftUnder(draft: Draft, profile: Draft['switches']['profile']): Draft {
+export function draftWithProfile(draft: Draft, profile: Draft['switches']['profile']): Draft {
   /** The machines of a file are made anew for the profile. */
   if (draft.written !== undefined && draft.switches.profile !== profile && draft.switches.profile === 'strict')
     return draftFrom(`${draft.name}+profile=${profile}`, DEFINITIONS.get(draft));
@@ -122,7 +126,7 @@ export function scenariosFrom(text: string): readonly CompositeScenario[] {
       EXIT.usage,
     );
   }
-  return [fileFrom(text, { name: 'scenario', kind: /^scenario$/, read: readScenario })];
+  return [readDocumentOrThrow(text, { name: 'scenario', kind: /^scenario$/, read: readScenario })];
 }
 
 /** A whole number, also as the command line gives it. */
@@ -169,8 +173,8 @@ export function corpusFrom(folder: string, system: System): readonly CorpusSched
       : readAnyFailure(value, (draft) =>
           isDraftFile(draft) && Object(value).format === failureFile.format ? parsed(system) : systemNamed(draft),
         );
-  return filesOf(folder).flatMap((path) => {
-    const failure = fileFrom(path, { ...FAILURE_FILE, read })?.failure;
+  return documentsInCorpus(folder).flatMap((path) => {
+    const failure = readDocumentOrThrow(path, { ...FAILURE_FILE, read })?.failure;
     if (failure === undefined) {
       notice(`note: ${path} has the steps of a search, which seeded runs cannot take: give it to finality replay`);
       return [];
@@ -186,12 +190,12 @@ export function corpusFrom(folder: string, system: System): readonly CorpusSched
 }
 
 /** Lists the documents of a corpus. An empty folder gets only a note, and a missing one is an error. */
-export function filesOf(folder: string): readonly string[] {
+export function documentsInCorpus(folder: string): readonly string[] {
   try {
     const names = readdirSync(folder).filter(isDocumentName);
     if (names.length === 0) notice(`note: the corpus ${folder} is empty`);
     return names.sort().map((name) => join(folder, name));
   } catch (error) {
-    throw badInput(`--corpus ${folder}: ${systemReason(error)}`);
+    throw badInput(`--corpus ${folder}: ${fileErrorText(error)}`);
   }
 }

@@ -3,8 +3,8 @@
  * each fault may happen.
  */
 import type { Draft } from '../../model/composite/draft.ts';
-import { type Act, resized } from '../../sims/composite/act.ts';
-import { allowedFrom } from '../../sims/systems/composite/model-checked/allow-option.ts';
+import { type Act, actWithPreparingCopies } from '../../sims/composite/act.ts';
+import { parseAllowOption } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, usageError } from '../input-error.ts';
@@ -26,7 +26,10 @@ export function exploredAct(
 ): { readonly act: Act; readonly draft: Draft } {
   const { act, draft } = compositeFrom(file, asked, options);
   const { children } = options;
-  return { act: children === undefined ? act : resized(act, integerFrom('--children', children, 1, 16)), draft };
+  return {
+    act: children === undefined ? act : actWithPreparingCopies(act, integerFrom('--children', children, 1, 16)),
+    draft,
+  };
 }
 
 export function boundsFrom(options: ExplorationOptions, draft: Draft): CompositeBounds {
@@ -35,12 +38,12 @@ export function boundsFrom(options: ExplorationOptions, draft: Draft): Composite
   const rogueActs = draft.rules.coordinator === 'rogue' ? 2 : 0;
   const logAccess = choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
   const bounds = { ...FAULT_FREE, logAccess, composites, rogueActs, ...boundsNamed(options.allow) } as const;
-  if (composites === 2 && bounds.secondCoordinator) refuseBesideTwoComposites('--allow second-coordinator');
+  if (composites === 2 && bounds.secondCoordinator) refuseWithTwoComposites('--allow second-coordinator');
   return bounds;
 }
 
 function boundsNamed(allow: string): Partial<CompositeBounds> {
-  const read = allowedFrom(allow);
+  const read = parseAllowOption(allow);
   if (!read.ok) throw new InputError(`--allow ${allow}`, read.problems, EXIT.usage);
   return read.value;
 }
@@ -50,6 +53,6 @@ export function refuseUnknownFaults(allow: string | undefined): void {
   if (allow !== undefined) boundsNamed(allow);
 }
 
-export function refuseBesideTwoComposites(option: string): never {
+export function refuseWithTwoComposites(option: string): never {
   throw usageError(`--composites 2 and ${option} cannot be explored together: leave one of them out`);
 }

@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { isJsonObject, type JsonValue } from '../../model/json/canonical-json.ts';
 import { failurePath } from '../files.ts';
-import { FAILURE_FILE, kindOf, readDocumentFile } from './document-file.ts';
+import { documentKindOf, FAILURE_FILE, readDocumentFile } from './document-file.ts';
 
 export const isFailureId = (name: string): boolean => !/[/\\]|\.json$/.test(name) && existsSync(failurePath(name));
 
 /** Whether an argument that may also be a document names a saved failure. */
 export const isFailure = (name: string): boolean =>
-  isFailureId(name) || FAILURE_FILE.kind.test(kindOf(name, FAILURE_FILE.maxBytes) ?? '');
+  isFailureId(name) || FAILURE_FILE.kind.test(documentKindOf(name, FAILURE_FILE.maxBytes) ?? '');
 
 function failureValue(value: JsonValue): Parsed<JsonValue> {
   if (isJsonObject(value) && FAILURE_FILE.kind.test(String(value.format))) return parsed(value);

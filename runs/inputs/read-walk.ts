@@ -4,19 +4,19 @@
  */
 
 import { type Parsed, parsed, refused } from '../../model/input.ts';
-import { problemsOf } from '../../model/json/schema-problems.ts';
+import { problemsOfZodIssues } from '../../model/json/schema-problems.ts';
 import { SAVED_PATH_FORMAT, type SavedPath, savedPathSchema } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
-import { isOfGenericEngine, type Walkable } from '../kinds/searches.ts';
+import { isOfGenericEngine, type PathReplayModel } from '../kinds/searches.ts';
 
 /** Finds a draft by its name, or the one that was asked for in its place. */
-export type Named = (recorded: string, kind: SystemKind['name']) => Parsed<System>;
+export type SystemFinder = (recorded: string, kind: SystemKind['name']) => Parsed<System>;
 
-export type ReadWalk = { readonly saved: SavedPath; readonly system: System } & Walkable;
+export type SavedPathWithModel = { readonly saved: SavedPath; readonly system: System } & PathReplayModel;
 
-export const isWalk = (value: unknown): boolean =>
+export const isSavedPathFile = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && 'format' in value && value.format === SAVED_PATH_FORMAT.format;
 
 function kindOfWalk(saved: SavedPath): SystemKind['name'] {
@@ -26,9 +26,9 @@ function kindOfWalk(saved: SavedPath): SystemKind['name'] {
   return 'participants' in saved.setting ? 'protocol' : 'composite';
 }
 
-export async function readWalk(value: unknown, named: Named): Promise<Parsed<ReadWalk>> {
+export async function readSavedPathWithModel(value: unknown, named: SystemFinder): Promise<Parsed<SavedPathWithModel>> {
   const read = savedPathSchema.safeParse(value);
-  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, value) };
+  if (!read.success) return { ok: false, problems: problemsOfZodIssues(read.error.issues, value) };
   const saved = read.data;
   const name = kindOfWalk(saved);
   const system = named(saved.draft, name);
@@ -41,7 +41,7 @@ export async function readWalk(value: unknown, named: Named): Promise<Parsed<Rea
       `${system.value.name} has no property ${saved.property}`,
       'name the draft of this file',
     );
-  const { walkable } = await kind.searches();
+  const { replayModelOf: walkable } = await kind.searches();
   const played = await walkable(saved, system.value);
   return played.ok ? parsed({ saved, system: system.value, ...played.value }) : played;
 }

@@ -1,10 +1,10 @@
 /** Builds a system again from what a record, a saved failure or a queued job says of it. */
 
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
-import type { SentDraft, System } from '../../sims/system.ts';
+import type { DraftForThread, System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
-import { draftUnder } from './documents.ts';
+import { draftWithProfile } from './documents.ts';
 
 /**
  * `draft` is the name of a built-in draft or of a file, and is read as a draft of `kind`, the kind of what was run.
@@ -21,11 +21,11 @@ export function systemFrom(
 }
 
 /** A composite that is replayed under another draft keeps the profile with which it was recorded. */
-export function systemUnder(asked: System, recorded: System): System {
+export function withRecordedProfile(asked: System, recorded: System): System {
   if (!(asked instanceof CompositeSystem && recorded instanceof CompositeSystem)) return asked;
-  return new CompositeSystem(draftUnder(asked.draft, recorded.draft.switches.profile)) as System;
+  return new CompositeSystem(draftWithProfile(asked.draft, recorded.draft.switches.profile)) as System;
 }
 
 /** What a trace says of the draft behind it. */
-export const draftOf = ({ name, sent }: System): Exclude<SentDraft, string> =>
+export const draftOf = ({ name, sent }: System): Exclude<DraftForThread, string> =>
   typeof sent === 'string' ? { name } : sent;

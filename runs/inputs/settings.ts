@@ -3,18 +3,18 @@
  * records, saved failures and queued campaigns store it.
  */
 import { type Parsed, parsed } from '../../model/input.ts';
-import { installStandIns } from '../../model/machine/ambient.ts';
-import { OMIT } from '../../model/machine/omissions.ts';
+import { wrapClockAndRandom } from '../../model/machine/ambient.ts';
+import { OMIT_PREFIX } from '../../model/machine/omissions.ts';
 import {
   nameInSetting,
   type ParameterValues,
   parametersOf,
-  rebuiltWith,
-  valuesAfter,
+  parameterValuesAfter,
+  rebuildWithParameters,
 } from '../../model/system/parameters.ts';
 import { usageError } from '../input-error.ts';
-import { thrownBy } from './drafts/closing.ts';
-import { isOwnModel, suffixesOf } from './drafts/draft-file.ts';
+import { problemOfThrownError } from './drafts/closing.ts';
+import { isUserModelFile, suffixesOf } from './drafts/draft-file.ts';
 
 export interface SettingOptions {
   /** Values for the parameters of a system, as `{ nodes: 4 }` or as `['nodes=4']`. */
@@ -22,19 +22,20 @@ export interface SettingOptions {
 }
 
 /** Whether a suffix of a name sets a parameter. The only other kind is `omit=PIECE`, which makes a mutant. */
-export const isSetting = (suffix: string): boolean => !suffix.startsWith(OMIT);
+export const isParameterSuffix = (suffix: string): boolean => !suffix.startsWith(OMIT_PREFIX);
 
 const isList = (set: NonNullable<SettingOptions['set']>): set is readonly string[] => Array.isArray(set);
 
 /** The name of a system with these settings. */
-export function nameWith(name: string, set: SettingOptions['set'] = []): string {
+export function nameWithParameters(name: string, set: SettingOptions['set'] = []): string {
   if (typeof set !== 'object' || set === null) throw usageError('`set` takes an object, such as { nodes: 4 }');
   const settings = isList(set)
     ? set.flatMap((each) => each.split(',')).map((each) => each.trim())
     : Object.entries(set).map(([parameter, value]) => `${parameter}=${value}`);
   if (settings.length === 0) return name;
-  if (!isOwnModel(name)) throw usageError(`--set is for a system with parameters, and ${name} is none: leave it out`);
-  const malformed = settings.find((each) => !/^[^=+]+=[^=+]+$/.test(each) || !isSetting(each));
+  if (!isUserModelFile(name))
+    throw usageError(`--set is for a system with parameters, and ${name} is none: leave it out`);
+  const malformed = settings.find((each) => !/^[^=+]+=[^=+]+$/.test(each) || !isParameterSuffix(each));
   if (malformed !== undefined)
     throw usageError(`--set ${malformed}: write a parameter and its value, as in --set nodes=4`);
   return [name, ...settings].join('+');
@@ -44,21 +45,25 @@ export function nameWith(name: string, set: SettingOptions['set'] = []): string 
  * `foundIn` is the name under which a saved failure was found. Its settings apply to each parameter that the system still has and
  * that is not set anew.
  */
-export function definitionWith(definition: unknown, settings: readonly string[], foundIn = ''): Parsed<unknown> {
+export function definitionWithParameters(
+  definition: unknown,
+  settings: readonly string[],
+  foundIn = '',
+): Parsed<unknown> {
   const defaults = parametersOf(definition) ?? {};
   const isOpen = (name: string): boolean =>
     Object.hasOwn(defaults, name) && !settings.map(nameInSetting).includes(name);
   const inherited = suffixesOf(foundIn).filter((each) => isOpen(nameInSetting(each)));
   const all = [...settings, ...inherited];
   if (all.length === 0) return parsed(definition);
-  const values = valuesAfter(all, defaults);
+  const values = parameterValuesAfter(all, defaults);
   if (!values.ok) return values;
   // The user's code runs with substitutes for the clocks and `Math.random`.
-  const restore = installStandIns();
+  const restore = wrapClockAndRandom();
   try {
-    return parsed(rebuiltWith(definition, values.value));
+    return parsed(rebuildWithParameters(definition, values.value));
   } catch (error) {
-    return { ok: false, problems: [{ ...thrownBy(error, '', ''), pointer: all.join(', ') }] };
+    return { ok: false, problems: [{ ...problemOfThrownError(error, '', ''), pointer: all.join(', ') }] };
   } finally {
     restore();
   }

@@ -5,7 +5,7 @@ import { createGunzip } from 'node:zlib';
 import { isError } from '../../conformance/io/realms.ts';
 import { damagedGzip, isGzip } from '../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
-import { STDIN, systemReason } from '../files.ts';
+import { fileErrorText, STDIN } from '../files.ts';
 import { HeapGuard } from './heap-guard.ts';
 
 /** A path, `-`, or the chunks themselves. */
@@ -46,7 +46,7 @@ export async function streamInto(
     return parsed(null);
   } catch (error) {
     if (!isError(error)) throw error;
-    if ('syscall' in error) return refused('', systemReason(error), 'check the path and its permissions');
+    if ('syscall' in error) return refused('', fileErrorText(error), 'check the path and its permissions');
     if ('code' in error && String(error.code).startsWith('Z_')) return damagedGzip(error);
     throw error;
   } finally {

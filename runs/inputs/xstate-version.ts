@@ -9,7 +9,7 @@ import { badInput } from '../input-error.ts';
 let lacking: readonly string[] | undefined;
 
 /** Call it before a model is read. */
-export function refuseUnfitXState(): void {
+export function refuseUnsupportedXStateVersion(): void {
   lacking ??= lackingInternals();
   if (lacking.length === 0) return;
   const { version } = createRequire(import.meta.url)('xstate/package.json');

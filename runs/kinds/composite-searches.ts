@@ -10,7 +10,7 @@ import { faultsOfTransition } from '../../model/composite/faults-of-change.ts';
 import { parseJoinRule } from '../../model/composite/join-rule.ts';
 import { type TablesFile, tablesFileOf } from '../../model/composite/tables-file.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
-import { problemsOf } from '../../model/json/schema-problems.ts';
+import { problemsOfZodIssues } from '../../model/json/schema-problems.ts';
 import { MachineRefused } from '../../model/machine/machine-refused.ts';
 import type { OutlineChange } from '../../model/machine/outline-changes.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
@@ -18,9 +18,9 @@ import { classified } from '../../reports/policy/plan-members.ts';
 import { type Act, groupOf, whyNotSimulable } from '../../sims/composite/act.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { ClosureScope } from '../../sims/model-checker/liveness/closure.ts';
-import type { Limits, Verified } from '../../sims/model-checker/verification-result.ts';
+import type { SearchSizeLimits, VerificationOutput } from '../../sims/model-checker/verification-result.ts';
 import type { System } from '../../sims/system.ts';
-import { allowedNames } from '../../sims/systems/composite/model-checked/allow-option.ts';
+import { allowedFaultNames } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import {
   compositeBounds,
@@ -31,45 +31,45 @@ import {
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import {
   defaultFaults,
-  eachUpTo,
   faultNames,
   faultsText,
-  withBothAccesses,
+  withEveryBudgetSetTo,
   withFaults,
+  withSplitAccessIfNeeded,
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import type { WorkControl } from '../authors/judge/plan.ts';
+import type { StopAndProgressCallbacks } from '../authors/judge/plan.ts';
 import { type CompositeChange, verificationOfComposite } from '../authors/verification/composite.ts';
-import { verificationBy } from '../authors/verification/one-engine.ts';
-import { formOfDraft } from '../fingerprints/system-form.ts';
+import { verifyWithEnginePlan } from '../authors/verification/one-engine.ts';
+import { normalFormOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
-import { choiceFrom, draftFrom, draftUnder, integerFrom } from '../inputs/documents.ts';
-import { changeOf, compositeChange, focusOfChange } from '../inputs/drafts/draft-change.ts';
-import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
-import { STRICT_EXAMPLE } from '../inputs/examples.ts';
-import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
-import { type ResolvedInputs, refuseIdle } from '../library/given.ts';
+import { choiceFrom, draftFrom, draftWithProfile, integerFrom } from '../inputs/documents.ts';
+import { changeOf, compositeChange, unusualFaultsOfChange } from '../inputs/drafts/draft-change.ts';
+import { FILE_DETAILS_BY_DRAFT } from '../inputs/drafts/file-details.ts';
+import { STRICT_EXAMPLE_PATH } from '../inputs/examples.ts';
+import { boundsFrom, exploredAct, refuseUnknownFaults, refuseWithTwoComposites } from '../inputs/exploration.ts';
+import { type ResolvedInputs, refuseOptionsWithoutEffect } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
 import { mostGraphStatesOf, ORDERS, VERIFY_DEFAULTS, type VerifySettings } from '../library/verify-options.ts';
 import { notice, withoutNotices } from '../notices.ts';
 import {
-  type AskedProof,
   type GenericSearches,
   isOfGenericEngine,
+  type PathReplayModel,
+  type PreparedProof,
   type PreparedVerification,
+  refusedAsOtherKindOfModel,
   type Searches,
-  unfitForWalk,
-  type Walkable,
 } from './searches.ts';
 
 type LoadGeneric = () => Promise<GenericSearches>;
 
 export const compositeSearches = (generic: LoadGeneric): Searches => ({
   verifier(_asked, options) {
-    refuseIdle(options, 'a composite', (option) => option === 'deadlock');
-    const reported = (verified: Verified): Verified => {
+    refuseOptionsWithoutEffect(options, 'a composite', (option) => option === 'deadlock');
+    const reported = (verified: VerificationOutput): VerificationOutput => {
       if (verified.withoutEffect !== undefined) notice(`note: ${verified.withoutEffect}`);
       return verified;
     };
@@ -82,8 +82,8 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
     };
   },
   proof: (asked, options) => compositeProof(asked, options, generic),
-  walkable: async (saved, system) =>
-    isOfGenericEngine(saved) ? (await generic()).walkable(saved, system) : compositeWalkable(saved, system),
+  replayModelOf: async (saved, system) =>
+    isOfGenericEngine(saved) ? (await generic()).replayModelOf(saved, system) : compositeWalkable(saved, system),
   genericComparison: async () => (await generic()).comparison,
 });
 
@@ -92,15 +92,17 @@ function changeFromBaseline(draft: Draft): { readonly baseline: Draft; readonly 
   const baseline = baselineDraftOf(draft);
   if (baseline === undefined) return undefined;
   const change = compositeChange([baseline, draft]);
-  return change.transitions.length === 0 ? undefined : { baseline, focus: focusOfChange([baseline, draft], change) };
+  return change.transitions.length === 0
+    ? undefined
+    : { baseline, focus: unusualFaultsOfChange([baseline, draft], change) };
 }
 
 const missingFaultsIn = (draft: Draft, sets: readonly CompositeBounds[]) => (transition: OutlineChange) =>
-  faultsOfTransition(draft, transition).filter((fault) => !sets.flatMap(allowedNames).includes(fault));
+  faultsOfTransition(draft, transition).filter((fault) => !sets.flatMap(allowedFaultNames).includes(fault));
 
 async function compositeSearch(
   options: VerifySettings,
-  { mostStates, mostBytes, mostGraphStates }: Limits & { readonly mostGraphStates: number },
+  { mostStates, mostBytes, mostGraphStates }: SearchSizeLimits & { readonly mostGraphStates: number },
   generic: LoadGeneric,
   hasChosenFaults: boolean,
 ): Promise<PreparedVerification> {
@@ -108,7 +110,7 @@ async function compositeSearch(
   const asked = draftFrom(options.draft, options.inline.definition);
   const isOpen = asked.written?.isOpen === true;
   /** Roles multiply the states, and the example has three children. */
-  const sized = isOpen && options.file === STRICT_EXAMPLE ? { children: 2, ...options } : options;
+  const sized = isOpen && options.file === STRICT_EXAMPLE_PATH ? { children: 2, ...options } : options;
   const { act, draft } = exploredAct(options.file, asked, sized);
   const ofBaseline = hasChosenFaults ? undefined : changeFromBaseline(asked);
   // A draft with roles gets no proofs here, so the search itself gets the faults of the change.
@@ -126,12 +128,12 @@ async function compositeSearch(
     ...(options.proofs === false && { searchAlone: true as const }),
   };
   const plan = classified('verification', { draft: draft.name, act, bounds, settings });
-  const test = formOfDraft(draft, act);
+  const test = normalFormOfDraft(draft, act);
   const unchecked = draft.written?.unchecked;
   const model = modelWords(options.file, act);
-  const file = FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(asked);
+  const file = FILE_DETAILS_BY_DRAFT.get(draft) ?? FILE_DETAILS_BY_DRAFT.get(asked);
   const baselineOf = ({ baseline }: NonNullable<typeof ofBaseline>) =>
-    withoutNotices(() => draftUnder(baseline, draft.switches.profile));
+    withoutNotices(() => draftWithProfile(baseline, draft.switches.profile));
   const isSearchedAlone = options.proofs === false;
   const change: CompositeChange = {
     ...changeOf(draft, options, hasChosenFaults || isSearchedAlone),
@@ -139,26 +141,26 @@ async function compositeSearch(
     beyondBounds:
       ofBaseline === undefined || isSearchedAlone ? undefined : { ...ofBaseline, baseline: baselineOf(ofBaseline) },
   };
-  const specialised = (control: WorkControl) =>
+  const specialised = (control: StopAndProgressCallbacks) =>
     verificationOfComposite(draft, { act, bounds, options: settings }, control, change);
   if (draft.open === undefined) return { plan, test, model, unchecked, file, verify: specialised };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
   const { verifying, comparison } = await generic();
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
-  async function verify(control: WorkControl): Promise<Verified> {
+  async function verify(control: StopAndProgressCallbacks): Promise<VerificationOutput> {
     const found = isOpen ? undefined : await specialised(control);
     const search = (each: Draft) => verifying(each, act, bounds, { ...settings, oneKindAtATime }, found);
     const properties = [...PROPERTIES, ...Object.keys(draft.open?.properties ?? {}).map((id) => ({ id }))];
     // Otherwise the specialised engines have tracked the written transitions.
     const ofRoles = isOpen ? { ...change, written: comparison.written(draft) } : undefined;
-    return verificationBy(draft, { properties, search, change: ofRoles }, control);
+    return verifyWithEnginePlan(draft, { properties, search, change: ofRoles }, control);
   }
   return { plan, test, model, unchecked, file, verify };
 }
 
 function modelWords(file: string, { compositeId, children }: Act): string {
-  const document = file === STRICT_EXAMPLE ? 'the built-in example' : `the composite ${compositeId}`;
+  const document = file === STRICT_EXAMPLE_PATH ? 'the built-in example' : `the composite ${compositeId}`;
   const names = children.map(({ child }) => child);
   if (names.length === 1) return `${document}, with the child ${names[0]}`;
   return `${document}, with the children ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -166,7 +168,7 @@ function modelWords(file: string, { compositeId, children }: Act): string {
 
 function closureFrom({ liveness, closure, without }: VerifySettings, composites: number): ClosureScope {
   const isWithinBounds = liveness === true || without !== undefined;
-  if (isWithinBounds && composites === 2) refuseBesideTwoComposites('--liveness');
+  if (isWithinBounds && composites === 2) refuseWithTwoComposites('--liveness');
   if (isWithinBounds && !closure)
     throw usageError('--no-closure beside --liveness or --without: leave one of them out');
   if (!isWithinBounds) return { kind: closure ? 'small' : 'left out' };
@@ -183,7 +185,7 @@ async function compositeProof(
   { file, draft: name, inline }: ResolvedInputs,
   options: ProveOptions,
   loadGeneric: LoadGeneric,
-): Promise<AskedProof> {
+): Promise<PreparedProof> {
   const read = draftFrom(name, inline.definition);
   const { act, draft } =
     options.document === undefined
@@ -196,8 +198,11 @@ async function compositeProof(
     notice(`note: --allow ${allow}: in a proof each fault may occur any number of times`);
   const allowed = (names: string): readonly CompositeBounds[] => {
     // The prover reads a budget of 1 as any number of faults of that kind.
-    const bounds = eachUpTo(boundsFrom({ allow: names, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1);
-    return logAccess === undefined ? withBothAccesses(bounds, draft) : [bounds];
+    const bounds = withEveryBudgetSetTo(
+      boundsFrom({ allow: names, composites: 1, logAccess: logAccess ?? 'atomic' }, draft),
+      1,
+    );
+    return logAccess === undefined ? withSplitAccessIfNeeded(bounds, draft) : [bounds];
   };
   const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
   const generic = draft.written?.isOpen === true ? await loadGeneric() : undefined;
@@ -213,8 +218,8 @@ async function compositeProof(
     });
   }
   return {
-    test: formOfDraft(draft, options.document === undefined ? undefined : act),
-    file: FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(read),
+    test: normalFormOfDraft(draft, options.document === undefined ? undefined : act),
+    file: FILE_DETAILS_BY_DRAFT.get(draft) ?? FILE_DETAILS_BY_DRAFT.get(read),
     provable: (generic?.comparison.provable ?? provableComposite)(draft, act, faults, focus),
     change: {
       ...changeOf(draft, options, allow !== undefined),
@@ -226,10 +231,10 @@ async function compositeProof(
   };
 }
 
-function compositeWalkable({ setting }: SavedPath, system: System): Parsed<Walkable> {
-  if (!(system instanceof CompositeSystem)) return unfitForWalk(system);
+function compositeWalkable({ setting }: SavedPath, system: System): Parsed<PathReplayModel> {
+  if (!(system instanceof CompositeSystem)) return refusedAsOtherKindOfModel(system);
   const read = compositeSettingSchema.safeParse(setting);
-  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
+  if (!read.success) return { ok: false, problems: problemsOfZodIssues(read.error.issues, setting) };
   const misfit = whyNotSimulable(read.data.act, system.draft.switches.profile);
   if (misfit !== undefined) return { ok: false, problems: [misfit] };
   const bounds = compositeBounds(read.data);

@@ -26,10 +26,10 @@ export const COMPOSITE_LINT: Lint = {
 };
 
 export const compositeKind = ({ genericEngine }: { readonly genericEngine?: GenericEngine }): ModelKind => ({
-  called: 'a composite',
+  nameInMessages: 'a composite',
   recordedAs: ['composite', 'open composite'],
   accepts: () => true,
-  idleInSimulation: [],
+  optionsRefusedBySim: [],
   simulation(file, options) {
     const asked = draftFrom(options.draft, options.inline?.definition);
     if (asked.open !== undefined) return required(genericEngine).simulation(file, asked, options);

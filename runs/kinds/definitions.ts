@@ -33,7 +33,7 @@ interface Readers {
   roles?(draft: Draft): void;
 }
 
-export const READERS: Readers = {
+export const DEFINITION_COMPILERS: Readers = {
   protocol: protocolAnswer,
   roles: (draft) => compositeModel(draft, { act: plainAct(2), bounds: FAULT_FREE, mode: 'run' }),
 };

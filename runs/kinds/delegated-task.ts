@@ -12,7 +12,7 @@ import { DELEGATION_SCENARIOS, delegationScenariosNamed } from '../../sims/syste
 import { EXIT } from '../exit.ts';
 import { orThrow } from '../input-error.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
-import { kindOf } from '../inputs/document-file.ts';
+import { documentKindOf } from '../inputs/document-file.ts';
 import { kindOfDraft } from '../inputs/drafts/family-draft.ts';
 import { taskExample } from '../inputs/examples.ts';
 import type { ModelKind } from './kind.ts';
@@ -20,10 +20,10 @@ import type { ModelKind } from './kind.ts';
 const exampleTask = (name: Example): Delegation => delegationFrom(taskExample(name));
 
 export const TASK_KIND: ModelKind = {
-  called: 'a delegated task',
+  nameInMessages: 'a delegated task',
   recordedAs: ['delegated task'],
-  accepts: (file, draft) => kindOfDraft(draft) === 'delegated task' || kindOf(file) === 'task',
-  idleInSimulation: ['despiteLint'],
+  accepts: (file, draft) => kindOfDraft(draft) === 'delegated task' || documentKindOf(file) === 'task',
+  optionsRefusedBySim: ['despiteLint'],
   simulation(file, { draft, faults, inline }) {
     const act = delegationFrom(file, inline?.document);
     const system = delegationSystemFrom(draft, [act], inline?.definition);

@@ -10,12 +10,12 @@ import type { Draft } from '../../model/composite/draft.ts';
 import type { DelegationDraft } from '../../model/delegation/draft.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
-import type { Searchable } from '../../sims/model-checker/assembly.ts';
+import type { ModelWithinBounds } from '../../sims/model-checker/assembly.ts';
 import { type ReadPlan, readPlan } from '../../sims/run/campaign/stored-plan.ts';
 import { kindOfFailure, type ReadFailure, readFailure } from '../../sims/run/failures/failure-file.ts';
 import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
-import type { SentDraft, System } from '../../sims/system.ts';
+import type { DraftForThread, System } from '../../sims/system.ts';
 import { COMPOSITE, CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { DELEGATION, DelegationSystem } from '../../sims/systems/delegation/system.ts';
 import { familyOf } from './definitions.ts';
@@ -26,7 +26,7 @@ export interface KindSearch {
   readonly member: string;
   readonly safety: readonly Property[];
   readonly liveness: readonly Property[];
-  searchable(draft: object, act: unknown, bounds: object): Searchable;
+  searchable(draft: object, act: unknown, bounds: object): ModelWithinBounds;
 }
 
 interface Engine {
@@ -48,7 +48,7 @@ export const ENGINES: Readonly<Partial<Record<SystemKind['name'], Engine>>> = {
 const KINDS = Object.values(ENGINES).map(({ kind }) => kind as SystemKind);
 
 /** Returns the system of a draft that was sent to a worker thread, as a name or as tables. */
-export function systemOf(draft: SentDraft): System {
+export function systemOf(draft: DraftForThread): System {
   const kept = systemInThread(draft);
   if (kept !== undefined) return kept;
   if (typeof draft !== 'string') {

@@ -64,16 +64,16 @@ export interface Lint {
 
 export interface ModelKind {
   /** The kind's name in messages, as in "--draft would do nothing for …". */
-  readonly called: string;
+  readonly nameInMessages: string;
   /** The names by which plans and records know its systems. */
   readonly recordedAs: readonly SystemKind['name'][];
   /** Whether a command's FILE and `--draft` ask for this kind. */
   accepts(file: string, draft: string): boolean;
   /** The options of `sim` that would do nothing for this kind, and are refused. */
-  readonly idleInSimulation: readonly string[];
+  readonly optionsRefusedBySim: readonly string[];
   simulation(file: string, options: SimulationOptions): SimulationInput;
   /** Says what the runs of a campaign could not have found. */
-  afterCampaign?(system: System, runs: number, hasFailures: boolean): readonly Remark[];
+  blindSpotsAfterCampaign?(system: System, runs: number, hasFailures: boolean): readonly Remark[];
   /** What reading the file of the system's draft has found. The default is what `FILE_DETAILS_BY_DRAFT` has of that draft. */
   fileOf?(system: System): FileWarnings | undefined;
   recordedSystem(recorded: RecordedSystem): System;

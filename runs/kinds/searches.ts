@@ -1,13 +1,13 @@
 /**
  * Defines what `verify`, `prove`, `compare`, `replay` and `explore` need of a kind of model. Only those commands load the engines behind these interfaces. A
- * `SavedPath` is a counterexample that the model checker has saved, and `Slices` is a generator that yields its progress.
+ * `SavedPath` is a counterexample that the model checker has saved, and `InterruptibleWork` is a generator that yields its progress.
  */
 
 import type * as z from 'zod';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { TablesFile } from '../../model/composite/tables-file.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
-import { problemsOf } from '../../model/json/schema-problems.ts';
+import { problemsOfZodIssues } from '../../model/json/schema-problems.ts';
 import type { MachineRefused } from '../../model/machine/machine-refused.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Remark } from '../../properties/results/remarks/index.ts';
@@ -15,11 +15,11 @@ import type { ReplayResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { PlanOf } from '../../reports/policy/plan-members.ts';
 import type { Act } from '../../sims/composite/act.ts';
-import type { Explorable } from '../../sims/model-checker/explorer/explorable.ts';
+import type { ExplorerInput } from '../../sims/model-checker/explorer/explorable.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
-import type { Slices } from '../../sims/model-checker/slices.ts';
-import type { Limits, Verified } from '../../sims/model-checker/verification-result.ts';
-import type { Provable } from '../../sims/prover/provable.ts';
+import type { InterruptibleWork } from '../../sims/model-checker/slices.ts';
+import type { SearchSizeLimits, VerificationOutput } from '../../sims/model-checker/verification-result.ts';
+import type { ProverInput } from '../../sims/prover/provable.ts';
 import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification-options.ts';
@@ -27,7 +27,7 @@ import type { DraftChange } from '../authors/comparison/comparison.ts';
 import type { FamilyComparison } from '../authors/comparison/family-plan.ts';
 import type { GenericComparison } from '../authors/comparison/generic-comparison.ts';
 import type { Pair } from '../authors/comparison/options.ts';
-import type { WorkControl } from '../authors/judge/plan.ts';
+import type { StopAndProgressCallbacks } from '../authors/judge/plan.ts';
 import type { VerifiedChange } from '../authors/verification/change.ts';
 import type { Proved } from '../authors/verification/proof.ts';
 import type { FileWarnings } from '../inputs/drafts/file-details.ts';
@@ -43,23 +43,23 @@ export interface PreparedVerification {
   readonly test?: TestForm | undefined;
   /** What is explored, in words. */
   readonly model?: string;
-  verify(control: WorkControl): Promise<Verified>;
+  verify(control: StopAndProgressCallbacks): Promise<VerificationOutput>;
   /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
   readonly unchecked?: readonly string[] | undefined;
   readonly file?: FileWarnings | undefined;
   /** Adjusts the result of the search before it is reported and saved. */
-  readonly reported?: (verified: Verified) => Verified;
+  readonly reported?: (verified: VerificationOutput) => VerificationOutput;
 }
 
 /** Reads the model, and prepares its search. */
 export type Verifier = (
   settings: VerifySettings,
-  limits: Limits,
+  limits: SearchSizeLimits,
 ) => PreparedVerification | Promise<PreparedVerification>;
 
 /** `provable` is the prover's input. A policy stores `faults` and `test`, and demands the same of later runs. */
-export interface AskedProof {
-  readonly provable: Provable;
+export interface PreparedProof {
+  readonly provable: ProverInput;
   readonly faults: readonly string[];
   readonly test: TestForm | undefined;
   readonly file?: FileWarnings | undefined;
@@ -67,17 +67,17 @@ export interface AskedProof {
   readonly tables?: () => TablesFile;
   readonly change?: VerifiedChange;
   /** Wraps the proof, for a model that may need a second one. */
-  readonly around?: (prove: (provable: Provable) => Promise<Proved>) => Promise<Proved>;
+  readonly around?: (prove: (provable: ProverInput) => Promise<Proved>) => Promise<Proved>;
 }
 
 /** What a saved path is replayed on: the specialised model checker (`explorable`), or a system of the generic engine (`open`). */
-export type Walkable =
-  | { readonly explorable: Explorable }
+export type PathReplayModel =
+  | { readonly explorable: ExplorerInput }
   | { readonly open: System; replayed(): { readonly result: ReplayResult; readonly trace: readonly Observation[] } };
 
 export const isOfGenericEngine = ({ setting }: SavedPath): boolean => setting.engine === 'open';
 
-export const unfitForWalk = ({ name }: System): Parsed<never> =>
+export const refusedAsOtherKindOfModel = ({ name }: System): Parsed<never> =>
   refused(
     '/draft',
     `${name} is of another kind of model than this failure`,
@@ -103,9 +103,9 @@ export interface Searches {
   /** Refuses the options that would do nothing for this kind. */
   verifier(asked: ResolvedInputs, options: VerifyOptions): Verifier;
   /** Refuses a model that cannot be proved. */
-  proof(asked: ResolvedInputs, options: ProveOptions): AskedProof | Promise<AskedProof>;
+  proof(asked: ResolvedInputs, options: ProveOptions): PreparedProof | Promise<PreparedProof>;
   /** `system` is the one that was asked for, which may be of another kind. */
-  walkable(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
+  replayModelOf(saved: SavedPath, system: System): Parsed<PathReplayModel> | Promise<Parsed<PathReplayModel>>;
   /** For a kind with a family of drafts. */
   comparison?(asked: AskedComparison): ComparedFamily;
   /** Only for user-defined models. Returns undefined if neither name is a system. */
@@ -126,21 +126,21 @@ export interface GenericSearches {
     act: Act,
     bounds: CompositeBounds,
     options: VerificationOptions & { readonly oneKindAtATime: boolean },
-    specialised: Verified | undefined,
-  ): Slices<Verified>;
-  walkable(saved: SavedPath, system: System): Parsed<Walkable>;
+    specialised: VerificationOutput | undefined,
+  ): InterruptibleWork<VerificationOutput>;
+  replayModelOf(saved: SavedPath, system: System): Parsed<PathReplayModel>;
   /** The draft as tables, or the reason why the prover does not take it. */
   draftForProof(draft: Draft): Draft | MachineRefused;
   readonly comparison: GenericComparison;
 }
 
 /** Reads the setting of a failure file, and makes the model checker's state space for it. */
-export function walkableIn<Setting>(
+export function replayModelOfSetting<Setting>(
   schema: z.ZodType<Setting>,
   { setting }: SavedPath,
-  explorableOf: (setting: Setting) => Explorable,
-): Parsed<Walkable> {
+  explorableOf: (setting: Setting) => ExplorerInput,
+): Parsed<PathReplayModel> {
   const read = schema.safeParse(setting);
-  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
+  if (!read.success) return { ok: false, problems: problemsOfZodIssues(read.error.issues, setting) };
   return parsed({ explorable: explorableOf(read.data) });
 }

@@ -9,40 +9,40 @@ import { type DelegationDraft, GATE_FAMILY } from '../../model/delegation/draft.
 import { DELEGATION_PROPERTIES } from '../../properties/registry.ts';
 import { TASK_THEOREMS } from '../../properties/theorems.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
-import type { Limits } from '../../sims/model-checker/verification-result.ts';
+import type { SearchSizeLimits } from '../../sims/model-checker/verification-result.ts';
 import { DELEGATION_BOUNDS, delegationFaultsText } from '../../sims/systems/delegation/model-checked/bounds.ts';
 import { taskExplorable, taskSettingSchema } from '../../sims/systems/delegation/model-checked/explorable.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/model-checked/verification.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
 import { DelegationSystem } from '../../sims/systems/delegation/system.ts';
 import { settingsOfTask } from '../authors/comparison/task-settings.ts';
-import { verificationBy } from '../authors/verification/one-engine.ts';
-import { formOfDraft } from '../fingerprints/system-form.ts';
+import { verifyWithEnginePlan } from '../authors/verification/one-engine.ts';
+import { normalFormOfDraft } from '../fingerprints/system-form.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { changeOf, familyChange } from '../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../inputs/drafts/family-draft.ts';
-import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
+import { FILE_DETAILS_BY_DRAFT } from '../inputs/drafts/file-details.ts';
 import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
-import { type ResolvedInputs, refuseIdle } from '../library/given.ts';
-import { OF_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
-import { mostGraphStatesOf, refuseAllBut, type VerifySettings } from '../library/verify-options.ts';
-import type { AskedComparison, AskedProof, ComparedFamily, PreparedVerification, Searches } from './searches.ts';
-import { unfitForWalk, walkableIn } from './searches.ts';
+import { type ResolvedInputs, refuseOptionsWithoutEffect } from '../library/given.ts';
+import { OPTIONS_ONLY_FOR_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
+import { mostGraphStatesOf, refuseVerifyOptionsExcept, type VerifySettings } from '../library/verify-options.ts';
+import type { AskedComparison, ComparedFamily, PreparedProof, PreparedVerification, Searches } from './searches.ts';
+import { refusedAsOtherKindOfModel, replayModelOfSetting } from './searches.ts';
 
 export const TASK_SEARCHES: Searches = {
   verifier(_asked, options) {
-    refuseAllBut(options, 'a delegated task', ['draft', 'liveness', 'closure']);
+    refuseVerifyOptionsExcept(options, 'a delegated task', ['draft', 'liveness', 'closure']);
     return (settings, limits) => taskSearch(settings, limits, mostGraphStatesOf(options, limits.mostStates));
   },
   proof: taskProof,
-  walkable: (saved, system) =>
+  replayModelOf: (saved, system) =>
     system instanceof DelegationSystem
-      ? walkableIn(taskSettingSchema, saved, (setting) => taskExplorable(system, setting))
-      : unfitForWalk(system),
+      ? replayModelOfSetting(taskSettingSchema, saved, (setting) => taskExplorable(system, setting))
+      : refusedAsOtherKindOfModel(system),
   comparison: taskComparison,
 };
 
-function taskSearch(options: VerifySettings, limits: Limits, mostGraphStates: number): PreparedVerification {
+function taskSearch(options: VerifySettings, limits: SearchSizeLimits, mostGraphStates: number): PreparedVerification {
   const { file, draft: name, inline, liveness, closure } = options;
   const scope = liveness === true ? 'within the bounds' : closure ? 'small' : 'left out';
   const settings = { ...limits, closure: scope } as const;
@@ -52,33 +52,37 @@ function taskSearch(options: VerifySettings, limits: Limits, mostGraphStates: nu
     verifyingDelegation(each, delegation, DELEGATION_BOUNDS, { ...settings, mostGraphStates });
   return {
     plan: classified('verification', { draft: draft.name, delegation, settings }),
-    test: formOfDraft(draft, delegation),
+    test: normalFormOfDraft(draft, delegation),
     unchecked: draft.written?.unchecked,
-    file: FILE_DETAILS.get(draft),
+    file: FILE_DETAILS_BY_DRAFT.get(draft),
     verify: (control) =>
-      verificationBy(draft, { properties: DELEGATION_PROPERTIES, search, change: changeOf(draft, options) }, control),
+      verifyWithEnginePlan(
+        draft,
+        { properties: DELEGATION_PROPERTIES, search, change: changeOf(draft, options) },
+        control,
+      ),
   };
 }
 
-function taskProof({ file, draft, inline }: ResolvedInputs, options: ProveOptions): AskedProof {
-  refuseIdle(options, 'a delegated task', (option) => OF_COMPOSITES.includes(option));
+function taskProof({ file, draft, inline }: ResolvedInputs, options: ProveOptions): PreparedProof {
+  refuseOptionsWithoutEffect(options, 'a delegated task', (option) => OPTIONS_ONLY_FOR_COMPOSITES.includes(option));
   const tasks = (options.document === undefined ? EVERY_KIND_OF_TASK : [file]).map((each) =>
     delegationFrom(each, inline.document),
   );
   const gate = delegationSystemFrom(draft, tasks, inline.definition).draft;
   const provable = provableGate(gate, tasks);
-  const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
+  const test = normalFormOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
   return {
     provable,
     test,
     change: changeOf(gate, options),
-    file: FILE_DETAILS.get(gate),
+    file: FILE_DETAILS_BY_DRAFT.get(gate),
     faults: provable.settings.map(({ name }) => name),
   };
 }
 
 function taskComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {
-  refuseIdle({ allow }, 'drafts of the delegation gate', () => allow !== undefined);
+  refuseOptionsWithoutEffect({ allow }, 'drafts of the delegation gate', () => allow !== undefined);
   const tasks = (on === undefined ? EVERY_KIND_OF_TASK : [on]).map((file) => delegationFrom(file));
   const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
   const subject = on === undefined ? 'one task of each kind' : 'this task';

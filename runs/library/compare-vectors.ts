@@ -6,7 +6,7 @@
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import type { Paint, RunHeader } from '../../reports/index.ts';
+import type { RunHeader, TextColours } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import { changeVectorLines } from '../../reports/text/change-vectors.ts';
 import { changeVectors } from '../authors/change-vectors/change-vectors.ts';
@@ -20,7 +20,7 @@ import { headerWithSink, type SinkOptions, sinkOnVectors } from './sink-on-vecto
 export interface WithVectors {
   readonly header: RunHeader;
   readonly result: Pick<ComparisonResult, 'vectors' | 'sink'>;
-  lines(paint: Paint): readonly string[];
+  lines(paint: TextColours): readonly string[];
 }
 
 /** `ofComparison` is the header without vectors. `openRecord` is called before any code of the sink runs, and not at all without a sink. */

@@ -7,7 +7,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { PROPERTIES } from '../../properties/registry.ts';
 import { remarksField } from '../../properties/results/remarks/index.ts';
-import { type Paint, PLAIN, type RunHeader, withOptions } from '../../reports/index.ts';
+import { flagsAsOptionsField, NO_COLOURS, type RunHeader, type TextColours } from '../../reports/index.ts';
 import {
   changeLines,
   claimLine,
@@ -26,10 +26,10 @@ import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import { acceptedFrom } from '../inputs/accepted.ts';
 import { integerFrom } from '../inputs/documents.ts';
-import { acceptsUntaken } from '../inputs/drafts/draft-change.ts';
-import { isDraftFile, isOwnModel } from '../inputs/drafts/draft-file.ts';
-import { refuseIdleEdits } from '../inputs/drafts/file-details.ts';
-import { nameWith } from '../inputs/settings.ts';
+import { acceptsUntakenTransitions } from '../inputs/drafts/draft-change.ts';
+import { isDraftFile, isUserModelFile } from '../inputs/drafts/draft-file.ts';
+import { refuseEditsWithoutEffect } from '../inputs/drafts/file-details.ts';
+import { nameWithParameters } from '../inputs/settings.ts';
 import { modelKindOf } from '../kinds/index.ts';
 import { notice } from '../notices.ts';
 import type { OpenRun } from '../store/open-run.ts';
@@ -37,11 +37,11 @@ import { refuseOverwriting, saveFailures } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
 import { type CompareOptions, type Comparison, MAX_STATES } from './compare-options.ts';
 import { type ComparedDrafts, comparedDrafts } from './compared-drafts.ts';
-import { isPath, pathOf, refuseIdle } from './given.ts';
-import { beginWithOptions } from './option-names.ts';
-import { finish, openRun } from './outcome.ts';
-import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
-import { onWorkers, workersFrom } from './work.ts';
+import { isPath, pathOf, refuseOptionsWithoutEffect } from './given.ts';
+import { removeOldOutputsAndCheckOptions } from './option-names.ts';
+import { finishRunAndReport, openRun } from './outcome.ts';
+import { headerWithWarningRules, resultWithWarningRules, warningRulesFrom } from './warning-rules.ts';
+import { withWorkerPool, workersFrom } from './work.ts';
 
 /** These options apply only together with `sink`. */
 const OPTIONS_OF_SINK = ['yesSandbox', 'startCmd', 'killCmd', 'probe', 'callTimeout', 'sources'];
@@ -53,25 +53,25 @@ export async function compare(
 ): Promise<Comparison> {
   if (!isPath(baseline) || !isPath(changed))
     throw usageError("compare takes two names or files: write compare('reference', 'my-change.ts')");
-  beginWithOptions('compare', options);
+  removeOldOutputsAndCheckOptions('compare', options);
   const [a, b] = [pathOf(baseline), pathOf(changed)];
   const children = integerFrom('--children', options.children ?? 2, 1, 5);
   const mostStates = integerFrom('--max-states', options.maxStates ?? MAX_STATES, 1, 500_000_000);
   const mostWorkers = workersFrom(options);
   refuseOverwriting(undefined, options);
   if (options.sink === undefined)
-    refuseIdle(options, 'a comparison without --sink', (option) => OPTIONS_OF_SINK.includes(option));
+    refuseOptionsWithoutEffect(options, 'a comparison without --sink', (option) => OPTIONS_OF_SINK.includes(option));
 
-  const names = [nameWith(a, options.set), nameWith(b, options.set)] as const;
-  const file = names.find(isOwnModel);
+  const names = [nameWithParameters(a, options.set), nameWithParameters(b, options.set)] as const;
+  const file = names.find(isUserModelFile);
   const ofFile = file === undefined ? undefined : await modelKindOf(file).searches();
   const ofSystems = ofFile?.ownComparison?.(names, options.maxStates === undefined ? undefined : mostStates, options);
   if (ofSystems !== undefined) return ofSystems;
 
-  refuseIdle(options, 'drafts', (option) => option === 'set');
+  refuseOptionsWithoutEffect(options, 'drafts', (option) => option === 'set');
   const drafts = await comparedDrafts(a, b, children, options);
   /** A draft file whose edits have no effect is refused. */
-  refuseIdleEdits(drafts.file);
+  refuseEditsWithoutEffect(drafts.file);
   const workers = drafts.isSmall && options.workers === undefined ? 1 : mostWorkers;
   if (drafts.isSmall) options.onShortSearches?.();
   return compareReadDrafts(drafts, { a, b, children, mostStates, workers }, startingOnce(options));
@@ -121,13 +121,13 @@ async function compareReadDrafts(
 
   const started = performance.now();
   const early = earlyReport(drafts, options);
-  const compared = await onWorkers(workers, options, ({ runner, stop, show }) => {
+  const compared = await withWorkerPool(workers, options, ({ runner, stop, show }) => {
     const how: ComparisonOptions = {
       children,
       mostStates,
       trustsCoordinator: acceptance.accepted?.includes(DISHONEST_COORDINATOR) === true,
       hasChosenFaults: allow !== undefined,
-      acceptsUntaken: acceptsUntaken(options, file),
+      acceptsUntaken: acceptsUntakenTransitions(options, file),
       // The author gives a property up by leaving it out of the draft's list of claims.
       isGivenUp: (id) =>
         composites !== undefined && PROPERTIES.some((each) => each.id === id && isLeftOut(each, composites[1])),
@@ -150,22 +150,22 @@ async function compareReadDrafts(
   const failures = failureFilesIn(compared);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
   const sizes = { children: options.children?.toString(), 'max-states': options.maxStates?.toString() };
-  const result = underWarningRules(
+  const result = resultWithWarningRules(
     {
       ...compared,
       ...remarksField([...(file?.remarks ?? []), ...(compared.remarks ?? [])]),
       ...(better && { betterComparison: better }),
       ...acceptance,
-      ...withOptions({ children: sizes.children, on, allow, accept, 'max-states': sizes['max-states'] }),
+      ...flagsAsOptionsField({ children: sizes.children, on, allow, accept, 'max-states': sizes['max-states'] }),
       ...withVectors?.result,
     },
     header,
   );
-  const text = (paint: Paint, isVerbose: boolean): string => {
+  const text = (paint: TextColours, isVerbose: boolean): string => {
     const lines = [...early.kept, departuresText(result, paint, isVerbose), ...(withVectors?.lines(paint) ?? [])];
     return withRemarkLines(lines.join('\n'), result, paint);
   };
-  return { ...finish(run, { kind: 'comparison', result, interrupted }, text, options), failures };
+  return { ...finishRunAndReport(run, { kind: 'comparison', result, interrupted }, text, options), failures };
 }
 
 function headerFor(
@@ -179,14 +179,17 @@ function headerFor(
     ...(options.on === undefined ? [] : [options.on]),
   ];
   const asked = { drafts, ...(isDraftFile(b) && { draftFile: b }), ...plan, ...acceptance, mostStates };
-  return withWarningRules({ ...headerOf('comparison', files, asked), test }, warningRulesFrom(options, file));
+  return headerWithWarningRules({ ...headerOf('comparison', files, asked), test }, warningRulesFrom(options, file));
 }
 
 /**
  * Sends the description of the change to `onText` at once, and returns listeners that send each later part. Without `onText`, `kept` collects
  * the parts.
  */
-function earlyReport({ change, theorems }: ComparedDrafts, { onText, paint = PLAIN, verbose = false }: CompareOptions) {
+function earlyReport(
+  { change, theorems }: ComparedDrafts,
+  { onText, paint = NO_COLOURS, verbose = false }: CompareOptions,
+) {
   const kept: string[] = [];
   const emit: NonNullable<CompareOptions['onText']> = onText ?? ((text) => kept.push(text.replace(/\n$/, '')));
   const changes = changeLines(change.rules, change.transitions, verbose);

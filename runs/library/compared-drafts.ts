@@ -13,25 +13,30 @@ import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import type { Rereading } from '../authors/claims/repairs.ts';
-import { betterComparison } from '../authors/comparison/better-comparison.ts';
+import type { DraftReloader } from '../authors/claims/repairs.ts';
+import { recommendedComparison } from '../authors/comparison/better-comparison.ts';
 import type { ComparisonPlan, DraftChange } from '../authors/comparison/comparison.ts';
 import { compositePlan, ownPropertiesOf } from '../authors/comparison/composite-plan.ts';
 import { familyPlan } from '../authors/comparison/family-plan.ts';
 import type { ComparisonOptions, Pair } from '../authors/comparison/options.ts';
 import { propertiesCheckedIn } from '../authors/search/setting.ts';
-import { formOf } from '../fingerprints/test-form.ts';
+import { normalFormOf } from '../fingerprints/test-form.ts';
 import { draftFrom } from '../inputs/documents.ts';
-import { compositeChange, focusOfChange } from '../inputs/drafts/draft-change.ts';
+import { compositeChange, unusualFaultsOfChange } from '../inputs/drafts/draft-change.ts';
 import { draftFromFile } from '../inputs/drafts/draft-file.ts';
-import { FILE_DETAILS, type FileWarnings, switchesNamedIn, withRemarks } from '../inputs/drafts/file-details.ts';
+import {
+  FILE_DETAILS_BY_DRAFT,
+  type FileWarnings,
+  switchesNamedIn,
+  withRemarks,
+} from '../inputs/drafts/file-details.ts';
 import { boundsFrom } from '../inputs/exploration.ts';
 import { COMPOSITE_KIND } from '../kinds/index.ts';
 import { withoutNotices } from '../notices.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import type { CompareOptions } from './compare-options.ts';
 import { comparedFamilies } from './compared-families.ts';
-import { refuseIdle, refuseVectors } from './given.ts';
+import { refuseOptionsWithoutEffect, refuseVectors } from './given.ts';
 
 export interface ComparedDrafts {
   /** The name and the digest of each draft, for the plan in the record. */
@@ -64,8 +69,8 @@ function allowedFor(drafts: readonly [Draft, Draft], allow: string): CompositeBo
  * Lets the comparison load a draft again with further switches, such as `+A7=on`. `name` is as the author has given it. A file is run again,
  * since its edits apply to the charts that the switches give.
  */
-const rereadingOf = (name: string, draft: Draft): Rereading => ({
-  namedSwitches: [...switchesNamedIn(name), ...(FILE_DETAILS.get(draft)?.namedSwitches ?? [])],
+const rereadingOf = (name: string, draft: Draft): DraftReloader => ({
+  namedSwitches: [...switchesNamedIn(name), ...(FILE_DETAILS_BY_DRAFT.get(draft)?.namedSwitches ?? [])],
   withSuffix: (suffix) =>
     draft.written === undefined
       ? parseDraft(`${draft.name}${suffix}`)
@@ -91,12 +96,12 @@ export async function comparedDrafts(
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
     const generic = needsGenericEngine ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
     const change = compositeChange(drafts);
-    const focus = allowed === undefined ? focusOfChange(drafts, change) : [];
+    const focus = allowed === undefined ? unusualFaultsOfChange(drafts, change) : [];
     return {
       composites: read,
-      file: FILE_DETAILS.get(read[1]),
+      file: FILE_DETAILS_BY_DRAFT.get(read[1]),
       change,
-      better: betterComparison(drafts),
+      better: recommendedComparison(drafts),
       isSmall: children <= 2 && allowed === undefined,
       theorems: Object.values(COMPOSITE_THEOREMS),
       properties: [...PROPERTIES.map(({ id }) => id), ...ownPropertiesOf(read)],
@@ -106,14 +111,14 @@ export async function comparedDrafts(
         compositePlan(runner, drafts, { ...how, allowed, generic, focus }, rereadingOf(b, drafts[1])),
     };
   }
-  refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
+  refuseOptionsWithoutEffect(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
   refuseVectors(options, 'drafts of the delegation gate or of sagas');
   const { drafts, settings, theorems, change } = families;
   const { task, plan: workflow } = Object(settings[0]);
   return {
     change,
-    file: withRemarks(FILE_DETAILS.get(drafts[1]), families.remarks),
-    better: betterComparison(drafts),
+    file: withRemarks(FILE_DETAILS_BY_DRAFT.get(drafts[1]), families.remarks),
+    better: recommendedComparison(drafts),
     isSmall: false,
     theorems,
     properties: settings.flatMap(propertiesCheckedIn).map(({ id }) => id),
@@ -122,7 +127,7 @@ export async function comparedDrafts(
       written: draftDigestOf({ sent: draft.written ? draft : draft.name }),
     })),
     plan: classified('comparison', { settings }),
-    test: formOf({ '--on': options.on === undefined ? 'the built-in examples' : (task ?? workflow) }),
+    test: normalFormOf({ '--on': options.on === undefined ? 'the built-in examples' : (task ?? workflow) }),
     checks: (runner, how) => familyPlan(runner, families, how),
   };
 }

@@ -16,16 +16,16 @@ import type { ConformanceLevel } from '../../properties/results/result.ts';
 import { asksForShortRun, SHORT_RUN } from '../../properties/results/short-run.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { digestedFiles, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
-import { filesOfCommand, filesOfFile, filesOfTarget } from '../fingerprints/target-files.ts';
+import { filesOfCommand, filesOfTarget, fileWithFilesOfCommands } from '../fingerprints/target-files.ts';
 import { orThrow, usageError } from '../input-error.ts';
-import { fileFrom } from '../inputs/document-file.ts';
-import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom } from '../inputs/documents.ts';
+import { readDocumentOrThrow } from '../inputs/document-file.ts';
+import { type Count, choiceFrom, documentsInCorpus, integerFrom, scheduleFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
 import { failedBefore } from '../store/failed-before.ts';
 import { headerOfTest } from '../store/run-header.ts';
-import { refuseIdle } from './given.ts';
+import { refuseOptionsWithoutEffect } from './given.ts';
 import type { RunOptions } from './outcome.ts';
-import type { Naming } from './target.ts';
+import type { TargetNames } from './target.ts';
 import type { TargetOptions } from './target-options.ts';
 import type { WarningOptions } from './warning-rules.ts';
 
@@ -98,7 +98,7 @@ export const unknownCaseIn = (role: Role, cases: ConformanceOptions['cases']): s
  */
 export function planConformance(
   role: Role,
-  { name, shown, conceal, isInProcess }: Naming,
+  { name, shown, conceal, isInProcess }: TargetNames,
   shard: RunHeader['shard'],
   options: ConformanceOptions,
 ): { readonly plan: TestPlan; readonly header: (effort: Effort) => RunHeader } {
@@ -120,7 +120,7 @@ export function planConformance(
     );
   const file = name.startsWith('hooks:') ? role.file?.of(name) : undefined;
   const own = file
-    ? filesOfFile(file.path, fileFrom(file.path, file.kind).commands ?? [])
+    ? fileWithFilesOfCommands(file.path, readDocumentOrThrow(file.path, file.kind).commands ?? [])
     : filesOfTarget(name, options.startCmd);
   const files = [
     ...own.files,
@@ -160,21 +160,21 @@ function searchOf({ name, generator }: Role, options: ConformanceOptions) {
   const none = { seed: String(options.seed ?? SEARCH_DEFAULTS.seed), runs: 0, mostFailures: maxFailures, corpus: [] };
   if (generator === undefined) {
     const idle = { ...options, searchOnly: searchOnly || undefined, runs: given === 0 ? undefined : given };
-    refuseIdle(idle, `a ${name}, for which no schedules are generated`, (each) =>
+    refuseOptionsWithoutEffect(idle, `a ${name}, for which no schedules are generated`, (each) =>
       [...OF_THE_SEARCH, 'runs'].includes(each),
     );
     return none;
   }
   if (searchOnly && (cases !== undefined || given === 0 || schedule !== undefined))
     throw usageError('--search-only cannot be given with --case, --only-failed, --schedule or --runs 0');
-  const saved = schedule !== undefined ? [schedule] : folder === undefined ? [] : filesOf(folder);
+  const saved = schedule !== undefined ? [schedule] : folder === undefined ? [] : documentsInCorpus(folder);
   const corpus = saved.map((each) =>
     typeof each === 'string'
       ? scheduleFrom(each, { name, generator })
       : orThrow('schedule', readGivenSchedule({ name, generator }, each)),
   );
   const runs = schedule !== undefined ? 0 : (given ?? (cases === undefined || asksForSearch ? null : 0));
-  if (runs === 0) refuseIdle({ depth }, 'a run without a search', () => true);
+  if (runs === 0) refuseOptionsWithoutEffect({ depth }, 'a run without a search', () => true);
   if (runs === 0 && (options.seed ?? timeBudget) !== undefined)
     notice('note: this run has no search, so --seed and --time-budget do nothing');
   if (runs === 0 && corpus.length === 0) return none;

@@ -8,7 +8,7 @@ import { randomBytes } from 'node:crypto';
 import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
 import type { TargetBase } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
-import { searchIn } from '../../conformance/harness/runner/plan.ts';
+import { searchPlanIn } from '../../conformance/harness/runner/plan.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/harness/runner/suite.ts';
 import type { SuiteRequest } from '../../conformance/harness/runner/suite-progress.ts';
 import { type NamedSchedule, savedSchedules } from '../../conformance/harness/search/saved.ts';
@@ -18,20 +18,20 @@ import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import { combinedEffort } from '../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { withOptions } from '../../reports/index.ts';
+import { flagsAsOptionsField } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import { logPath, tracePath } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
-import { formOfScripts } from '../fingerprints/script-form.ts';
-import { nameOfFile } from '../fingerprints/target-files.ts';
-import { formOfFile } from '../fingerprints/test-form.ts';
+import { normalFormOfScripts } from '../fingerprints/script-form.ts';
+import { pathForRecord } from '../fingerprints/target-files.ts';
+import { normalFormOfFile } from '../fingerprints/test-form.ts';
 import { usageError } from '../input-error.ts';
 import { workflowDocumentFrom } from '../inputs/documents.ts';
-import type { Scratch } from '../scratch.ts';
-import type { Conceal } from '../secrets.ts';
+import type { TemporaryRunFolder } from '../scratch.ts';
+import type { SecretHider } from '../secrets.ts';
 import { isGated } from '../store/job.ts';
 import type { OpenRun } from '../store/open-run.ts';
-import { refuseOverwriting, writeOrNotice } from '../store/results.ts';
+import { refuseOverwriting, writeOrPrintProblem } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planConformance } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
@@ -39,12 +39,12 @@ import type { AsRole, OptionsFor } from './options-for.ts';
 import type { Outcome } from './outcome.ts';
 import { claimUnnamedSuite, fileOfCaller, nameOfSuite } from './suite-name.ts';
 import { effortOfOptions } from './suite-options.ts';
-import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
+import { type AnyTarget, type RoleName, roleFrom, type TargetInput, targetNamesOf, withTarget } from './target.ts';
 import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
 import { TestProgress } from './test-progress.ts';
-import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
-import { runningTestFile, type SuitePlace } from './test-runner.ts';
-import { underWarningRules } from './warning-rules.ts';
+import { finishTest, openRecordOfTest, parseTestLimits, runUntilSignalOrTimeout } from './test-run.ts';
+import { runningTestFile, type SuiteLocation } from './test-runner.ts';
+import { resultWithWarningRules } from './warning-rules.ts';
 
 /** Of a case that did not pass: the target's own log, and all messages to and from it. */
 export interface CaseLog {
@@ -131,7 +131,7 @@ export async function testRole(
 export class ConformanceRun {
   readonly role: Role;
   /** The level, the cases and the other choices that decide what the suite checks. */
-  readonly question: SuiteRequest;
+  readonly suiteRequest: SuiteRequest;
   /** The name of the target without secrets. */
   readonly shown: string;
   /** The record is open from the first call of `judge` on. */
@@ -141,25 +141,25 @@ export class ConformanceRun {
   private readonly input: AnyTarget;
   private readonly options: ConformanceOptions;
   private readonly name: string;
-  private readonly limits: ReturnType<typeof limitsOf>;
+  private readonly limits: ReturnType<typeof parseTestLimits>;
   private readonly planned: ReturnType<typeof planConformance>;
   private readonly workflow: WorkflowDocument | undefined;
   /** Where the suite is in its test file. It is set only under a test runner. */
-  private readonly place: SuitePlace | undefined;
+  private readonly place: SuiteLocation | undefined;
   private readonly testSuite: string | undefined;
   private readonly logs = new Map<string, CaseLog>();
-  private conceal: Conceal;
+  private conceal: SecretHider;
   private folders = 0;
 
   constructor(
     roleName: RoleName,
     input: AnyTarget,
     options: ConformanceOptions,
-    place?: SuitePlace,
+    place?: SuiteLocation,
     testSuite = place?.testSuite,
   ) {
     this.role = roleFrom(roleName, input);
-    const naming = namingOf(this.role, input, options);
+    const naming = targetNamesOf(this.role, input, options);
     refuseOverwriting(undefined, options);
     this.input = input;
     this.options = options;
@@ -168,11 +168,11 @@ export class ConformanceRun {
     this.name = naming.name;
     this.shown = naming.shown;
     this.conceal = naming.conceal;
-    this.limits = limitsOf(options);
+    this.limits = parseTestLimits(options);
     this.planned = planConformance(this.role, naming, this.limits.shard, options);
     this.workflow = options.workflow === undefined ? undefined : workflowDocumentFrom(options.workflow);
     const { level, powerLoss, probe, only } = this.planned.plan;
-    this.question = {
+    this.suiteRequest = {
       level,
       cutsPower: powerLoss === true,
       ...(probe !== null && { probe }),
@@ -199,7 +199,7 @@ export class ConformanceRun {
           throw usageError(`${shown}: the suite has real effects there; say --yes-sandbox if that is what it is for`);
         this.conceal = conceal;
         const record = this.open(target);
-        const result = await untilEnded(options, seconds, (end) =>
+        const result = await runUntilSignalOrTimeout(options, seconds, (end) =>
           suite(this.suiteOptions(target, scratch, record, end)),
         );
         this.survivesKill ??= target.survivesKill?.();
@@ -209,12 +209,12 @@ export class ConformanceRun {
   }
 
   /** Returns the result without secrets, and with what repeats the run: flags for a command (`options`), or values for a test (`inCode`). */
-  described(judged: ConformanceResult): ConformanceResult {
+  resultForReport(judged: ConformanceResult): ConformanceResult {
     const { input, options, conceal, survivesKill } = this;
     const flags = [targetOptionsIn(options, conceal.command), judgingOptionsIn(options)].filter(
       (each) => each !== undefined,
     );
-    const result = underWarningRules(conceal(judged), this.open().header);
+    const result = resultWithWarningRules(conceal(judged), this.open().header);
     const isAbsent = result.sink === null && hasNoProgram(this.name);
     const variable = (typeof input === 'function' && /^\w+$/.exec(input.name)?.[0]) || this.role.factory;
     /** `unseen` has the lines under `Not tested`. For hooks, the first line is the largest gap, and must stay first. */
@@ -241,13 +241,13 @@ export class ConformanceRun {
 
   finish(judged: ConformanceResult): Conformance {
     const { options, conceal } = this;
-    const [record, result] = [this.open(), this.described(judged)];
+    const [record, result] = [this.open(), this.resultForReport(judged)];
     /** A saved schedule has only the options of the target, and not those that judge. */
     const schedules = savedSchedules({ ...result, options: targetOptionsIn(options, conceal.command) ?? '' });
     const outcome = finishTest(record, { result, schedules }, options);
     /** A case that has passed may have the log of an earlier attempt, which shows no failure. */
     const logs = outcome.ok ? [] : [...this.logs.values()];
-    if (record.isStored) for (const each of logs) writeOrNotice(logPath(each.id), logText(each));
+    if (record.isStored) for (const each of logs) writeOrPrintProblem(logPath(each.id), logText(each));
     return { ...outcome, logs, schedules };
   }
 
@@ -260,34 +260,39 @@ export class ConformanceRun {
     const { role, name, shown, options, workflow, testSuite } = this;
     const written = target?.written ?? (workflow && { workflow });
     const ofFile = written && {
-      ...formOfFile(role.name, written),
-      ...formOfScripts(written, role.file?.of(name)?.path),
+      ...normalFormOfFile(role.name, written),
+      ...normalFormOfScripts(written, role.file?.of(name)?.path),
     };
     const { probe, startCmd: run = name } = options;
-    const test = probe === undefined ? ofFile : { ...ofFile, ...formOfScripts({ probe, run }) };
+    const test = probe === undefined ? ofFile : { ...ofFile, ...normalFormOfScripts({ probe, run }) };
     const header = this.planned.header(combinedEffort(effortOfOptions(role.name, options), target?.effort ?? {}));
     const { suiteId, testFile } = this.place ?? {};
     const identity = { ...(suiteId && { suiteId }), ...(testSuite && { testSuite: this.conceal(testSuite) }) };
     const plan = { ...Object(header.plan), ...classified('conformance', identity) };
-    const artifact = header.artifact ?? (testFile === undefined ? null : nameOfFile(testFile));
-    this.record = openTest(
+    const artifact = header.artifact ?? (testFile === undefined ? null : pathForRecord(testFile));
+    this.record = openRecordOfTest(
       { ...header, artifact, plan, test },
       options,
       `${shown} is still the same ${role.name}`,
       target?.written,
     );
-    if (this.place !== undefined) this.record.mayBeCutShort();
+    if (this.place !== undefined) this.record.markInterruptedUntilEnd();
     return this.record;
   }
 
-  private suiteOptions(target: TargetBase, scratch: Scratch, record: OpenRun, end: AbortController): SuiteOptions {
+  private suiteOptions(
+    target: TargetBase,
+    scratch: TemporaryRunFolder,
+    record: OpenRun,
+    end: AbortController,
+  ): SuiteOptions {
     const { options, workflow, conceal } = this;
     const { budgetMs, shard, responseTimeoutMs, jobs } = this.limits;
     const progress = new TestProgress();
-    const search = searchIn(this.planned.plan);
+    const search = searchPlanIn(this.planned.plan);
     const began = preciseTime();
     return {
-      ...this.question,
+      ...this.suiteRequest,
       responseTimeoutMs,
       skipsPowerCut: options.powerLoss === false,
       showsValues: options.verbose === true,
@@ -305,10 +310,10 @@ export class ConformanceRun {
       onCaseStart: ({ id }, left) => options.onProgress?.(progress.started(id, left)),
       onTranscript: (id, { log, messages, trace }) => {
         this.logs.set(id, conceal({ id, log, messages }));
-        if (record.isStored && trace !== '') writeOrNotice(tracePath(id), conceal(trace));
+        if (record.isStored && trace !== '') writeOrPrintProblem(tracePath(id), conceal(trace));
       },
       onCaseEnd: ({ id, verdict }, ms) => {
-        record.took(id, ms);
+        record.noteCaseDuration(id, ms);
         const line = progress.judged(id, verdict.verdict === 'failed');
         if (line !== undefined) options.onProgress?.(line);
         if (options.failFast === true && verdict.verdict === 'failed') end.abort(`--fail-fast: ${id} had failed`);
@@ -321,7 +326,7 @@ export class ConformanceRun {
 /** The options that decide whether a case fails, unless they have their default values. */
 function judgingOptionsIn({ level, callTimeout }: ConformanceOptions): string | undefined {
   const unlessUsual = (value: unknown, usual: unknown) => String(value ?? usual) !== String(usual) && String(value);
-  return withOptions({
+  return flagsAsOptionsField({
     level: unlessUsual(level, CONFORMANCE_DEFAULTS.level),
     'call-timeout': unlessUsual(callTimeout, CONFORMANCE_DEFAULTS.callTimeout),
   }).options;

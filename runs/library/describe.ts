@@ -5,7 +5,7 @@
  */
 
 import type { Role } from '../../conformance/harness/role.ts';
-import { candidatesOf } from '../../conformance/harness/runner/selection.ts';
+import { candidateCasesOf } from '../../conformance/harness/runner/selection.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import { asksForShortRun } from '../../properties/results/short-run.ts';
@@ -140,7 +140,7 @@ function limitsOfCase(role: Role, usual: number, options: ConformanceOptions): P
 function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] {
   const { cases, schedule, searchOnly, powerLoss } = options;
   if (schedule !== undefined || searchOnly === true) return [];
-  const tests = candidatesOf(role, { only: cases, cutsPower: powerLoss }).map((each): Test => {
+  const tests = candidateCasesOf(role, { only: cases, cutsPower: powerLoss }).map((each): Test => {
     const { id, title } = each;
     const group = cases?.includes(id) ? undefined : role.groupOf?.(each, options);
     const test = { id, name: `${id}: ${title}`, cases: [id], ...limitsOfCase(role, SECONDS.case, options) };

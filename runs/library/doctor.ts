@@ -3,18 +3,18 @@
  * to repair if a step fails. It stores no record.
  */
 
-import { examine } from '../../conformance/harness/runner/doctor.ts';
+import { runCheckup } from '../../conformance/harness/runner/doctor.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
-import { quoted, withOptions } from '../../reports/evidence.ts';
-import { checkupText, PLAIN, statusAfterCheckup } from '../../reports/index.ts';
+import { flagsAsOptionsField, shellQuoted } from '../../reports/evidence.ts';
+import { checkupText, NO_COLOURS, statusAfterCheckup } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import { VERSION } from '../version.ts';
-import { refuseIdle } from './given.ts';
+import { refuseOptionsWithoutEffect } from './given.ts';
 import type { AsRole, OptionsFor } from './options-for.ts';
-import type { Control, Outcome, ReportOptions } from './outcome.ts';
+import type { AbortAndProgressOptions, Outcome, ReportOptions } from './outcome.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { type TargetOptions, targetOptionsIn } from './target-options.ts';
 import type { ModelOptions } from './tester.ts';
@@ -22,7 +22,11 @@ import { testerNamed } from './testers.ts';
 
 export const DOCTOR_CALL_TIMEOUT = '5000';
 
-export interface DoctorOptions extends TargetOptions, ModelOptions, Control, Pick<ReportOptions, 'paint'> {
+export interface DoctorOptions
+  extends TargetOptions,
+    ModelOptions,
+    AbortAndProgressOptions,
+    Pick<ReportOptions, 'paint'> {
   /** How many milliseconds of real time to wait for a response of the target. */
   readonly callTimeout?: Count;
 }
@@ -56,7 +60,8 @@ export async function doctor(
 ): Promise<Checkup> {
   /** The role `party` is made from the user's model, which the options `system` and `as` name. All other roles are built in. */
   const ofModel = testerNamed(roleName)?.roleFrom;
-  if (ofModel === undefined) refuseIdle(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
+  if (ofModel === undefined)
+    refuseOptionsWithoutEffect(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
   const role = (await ofModel?.(options)) ?? roleFrom(roleName as RoleName, input);
   const { probe, signal } = options;
   const responseTimeoutMs = integerFrom('--call-timeout', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
@@ -64,10 +69,15 @@ export async function doctor(
     options.onStart?.();
     const more = { ...(probe !== undefined && { probe }), ...(signal !== undefined && { signal }) };
     const launchOptions = { target, dataDir: scratch.folder(), responseTimeoutMs, version: VERSION, ...more };
-    const result = { ...conceal(await examine(role.checkup(launchOptions), launchOptions)), target: target.name };
+    const result = { ...conceal(await runCheckup(role.checkup(launchOptions), launchOptions)), target: target.name };
     const exitCode = signal?.aborted === true ? EXIT.interrupted : CODES[statusAfterCheckup(result)];
     const command = typeof input === 'string' ? commandToTest(roleName, input, options, conceal.command) : undefined;
-    return { ok: exitCode === EXIT.held, exitCode, result, text: checkupText(result, options.paint ?? PLAIN, command) };
+    return {
+      ok: exitCode === EXIT.held,
+      exitCode,
+      result,
+      text: checkupText(result, options.paint ?? NO_COLOURS, command),
+    };
   });
 }
 
@@ -79,7 +89,7 @@ function commandToTest(
   conceal: (text: string) => string,
 ): string {
   const { system, as } = options;
-  const ofModel = withOptions({ system: typeof system === 'string' ? system : undefined, as }).options;
-  const words = ['finality test', role, quoted(conceal(target)), ofModel, targetOptionsIn(options, conceal)];
+  const ofModel = flagsAsOptionsField({ system: typeof system === 'string' ? system : undefined, as }).options;
+  const words = ['finality test', role, shellQuoted(conceal(target)), ofModel, targetOptionsIn(options, conceal)];
   return words.filter((word) => word !== undefined).join(' ');
 }

@@ -34,12 +34,12 @@ export const PLAN_FILE: DocumentKind<unknown> = {
 };
 
 /** The model that a plan runs on, and the `language` that validates its entries and turns them into a simulation with faults. */
-export interface PlanSubject<Entry> {
+export interface FaultPlanModel<Entry> {
   readonly system: System;
   readonly language: PlanLanguage<Entry>;
 }
 
-export function planSubjectOf({ kind, system, act }: SimulationInput): PlanSubject<object> {
+export function faultPlanModelOf({ kind, system, act }: SimulationInput): FaultPlanModel<object> {
   if (system instanceof CompositeSystem)
     return { system, language: compositePlanLanguage(system.compiled, act as Act) };
   if (system instanceof DelegationSystem)
@@ -61,7 +61,7 @@ export class PlanRun<Id extends string, Entry> {
   declare readonly violations: readonly { readonly property: Id; readonly at: number }[];
   /** False if the run reached its limit of events. It then says nothing about closure. */
   readonly quiet: boolean;
-  readonly #subject: PlanSubject<Entry>;
+  readonly #subject: FaultPlanModel<Entry>;
   readonly #plan: readonly Entry[];
   readonly #entriesAsGiven: readonly Entry[];
   readonly #finished: FinishedRun;
@@ -70,7 +70,7 @@ export class PlanRun<Id extends string, Entry> {
   #unapplied: readonly Entry[] | undefined;
 
   /** `source` names the plan in an error. */
-  constructor(subject: PlanSubject<Entry>, plan: unknown, source = 'the plan') {
+  constructor(subject: FaultPlanModel<Entry>, plan: unknown, source = 'the plan') {
     this.#subject = subject;
     this.#entriesAsGiven = [...orThrow(source, readFaultPlan(subject.language, plan))];
     /** The copies keep a later change of the plan from changing the trace. */
@@ -146,7 +146,7 @@ export class PlanRun<Id extends string, Entry> {
   }
 }
 
-function record<Entry>({ system, language }: PlanSubject<Entry>, plan: readonly Entry[]): Recorded {
+function record<Entry>({ system, language }: FaultPlanModel<Entry>, plan: readonly Entry[]): Recorded {
   const { simulation, faults } = language.scriptOf(plan);
   const recording = recordingOf(system, simulation.act, simulation, () => simulation.runUnder(faults));
   return { ...recording, scenario: simulation.scenario };
@@ -158,7 +158,7 @@ const isEnd = ({ type }: Observation): boolean => type === 'run.ended' || type =
  * Returns the indexes of the entries without which the run is the same. It drops them from the last one on, since of two entries for one
  * occasion the first applies.
  */
-function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[], run: Recorded): readonly number[] {
+function unappliedIn<Entry>(subject: FaultPlanModel<Entry>, plan: readonly Entry[], run: Recorded): readonly number[] {
   /** The last observation has the time of the last event, even if no party has taken that. */
   const traceTextOf = ({ trace }: Recorded): string =>
     JSON.stringify(trace.map((each) => (isEnd(each) ? { ...each, at: 0 } : each)));

@@ -10,9 +10,9 @@ import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/famil
 import { isSystem } from '../../model/system/definition-schema.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
-import type { Inline } from '../inputs/composite-file.ts';
+import type { InlineInputs } from '../inputs/composite-file.ts';
 import { isProtocol } from '../inputs/drafts/closing.ts';
-import { nameWith, type SettingOptions } from '../inputs/settings.ts';
+import { nameWithParameters, type SettingOptions } from '../inputs/settings.ts';
 
 /** A path or file URL, the content of a document, or what `defineSystem` or `defineProtocol` returns. */
 export type Input = string | URL | object;
@@ -38,7 +38,7 @@ export function resolveDraftInput(draft: Input): { readonly name: string; readon
 export interface ResolvedInputs {
   readonly file: string;
   readonly draft: string;
-  readonly inline: Inline;
+  readonly inline: InlineInputs;
   /** The files that the run depends on. */
   readonly files: readonly string[];
 }
@@ -52,7 +52,7 @@ export function resolveInputs(
   if (isPath(input)) {
     const file = pathOf(input);
     return {
-      file: nameWith(file, options.set),
+      file: nameWithParameters(file, options.set),
       draft,
       inline: { definition },
       files: [...new Set([file, ...filesOfOptions({ draft: file }), ...others])],
@@ -63,14 +63,14 @@ export function resolveInputs(
   /** A composite document has a `coordinator`, as a user-defined protocol does, but only a document has a `format`. */
   const isOwn = (isProtocol(input) || isSystem(input)) && !('format' in input);
   const file = isOwn ? resolveDraftInput(input).name : `inline.${kind}.json`;
-  return { file: nameWith(file, options.set), draft, inline: { document: input, definition }, files: others };
+  return { file: nameWithParameters(file, options.set), draft, inline: { document: input, definition }, files: others };
 }
 
 /**
  * Throws a usage error for the first given option for which `isIdle` is true. Such an option would do nothing for `what`, and its user expects
  * an effect.
  */
-export function refuseIdle(options: object, what: string, isIdle: (option: string) => boolean): void {
+export function refuseOptionsWithoutEffect(options: object, what: string, isIdle: (option: string) => boolean): void {
   const [name, value] = Object.entries(options).find(([key, each]) => each !== undefined && isIdle(key)) ?? [];
   if (name === undefined) return;
   const flag = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

@@ -2,8 +2,8 @@
  * Keeps the output of a green suite short. A *gap* is a line under `Not tested`. The suites of one test file mostly have the same gaps, so
  * only the first suite that has a gap prints it.
  */
-import { counted } from '../../reports/characters.ts';
-import type { SuitePlace } from './test-runner.ts';
+import { countWithNoun } from '../../reports/characters.ts';
+import type { SuiteLocation } from './test-runner.ts';
 
 interface Suite {
   readonly title: string;
@@ -15,7 +15,11 @@ interface Suite {
 const namedInFile = new Map<string, Map<string, Suite>>();
 
 /** Returns the gaps that no other suite of the test file has printed, and for each other suite a line that counts the rest. */
-export function withoutRepeats(gaps: readonly string[], title: string, place: SuitePlace): readonly string[] {
+export function withoutGapsAlreadyPrinted(
+  gaps: readonly string[],
+  title: string,
+  place: SuiteLocation,
+): readonly string[] {
   const { testFile, suiteId: id = title } = place;
   if (testFile === undefined) return gaps;
   const namedBy = namedInFile.get(testFile) ?? new Map<string, Suite>();
@@ -28,7 +32,9 @@ export function withoutRepeats(gaps: readonly string[], title: string, place: Su
     if (first.id === id) newGaps.push(gap);
     else repeatsOfSuite.set(first.title, (repeatsOfSuite.get(first.title) ?? 0) + 1);
   }
-  const references = [...repeatsOfSuite].map(([other, count]) => `${counted(count, 'gap')} that "${other}" has named`);
+  const references = [...repeatsOfSuite].map(
+    ([other, count]) => `${countWithNoun(count, 'gap')} that "${other}" has named`,
+  );
   return [...newGaps, ...references];
 }
 
@@ -40,7 +46,7 @@ const wordsIn = (lines: readonly string[]): number => lines.join(' ').split(/\s+
 /** Returns as many of the first lines as fit, and a line that counts the others. The largest gap comes first. */
 export function withinWordLimit(lines: readonly string[]): readonly string[] {
   for (let count = lines.length; ; count--) {
-    const more = `\`verbose: true\` prints ${counted(lines.length - count, 'more gap or note', 'more gaps and notes')}.`;
+    const more = `\`verbose: true\` prints ${countWithNoun(lines.length - count, 'more gap or note', 'more gaps and notes')}.`;
     const shown = count === lines.length ? lines : [...lines.slice(0, count), more];
     if (count === 0 || wordsIn(shown) <= MOST_WORDS) return shown;
   }

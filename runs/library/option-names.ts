@@ -3,7 +3,7 @@
  * option, which would leave a check out in silence.
  */
 import { exemptLoopbackFromProxies } from '../../conformance/io/proxies.ts';
-import { misspeltName } from '../../model/nearest-name.ts';
+import { intendedNameIfTypo } from '../../model/nearest-name.ts';
 import { removeEarlierOutputs } from '../earlier-outputs.ts';
 import { usageError } from '../input-error.ts';
 import { SUITE_OPTIONS } from './suite-options.ts';
@@ -125,7 +125,7 @@ const ALL_OPTIONS: readonly string[] = [...Object.keys(SUITE_OPTIONS), ...Object
 /** A caller may share its options with other code. So only a name that is close to one of `own` is refused, and no option of another function. */
 function refuseMisspellingsOf(own: readonly string[], caller: string, options: object): void {
   for (const name of Object.keys(options).filter((each) => !own.includes(each) && !ALL_OPTIONS.includes(each))) {
-    const meant = misspeltName(name, own);
+    const meant = intendedNameIfTypo(name, own);
     if (meant !== undefined) throw usageError(`${caller} has no option "${name}"`, `Write "${meant}".`);
   }
 }
@@ -135,7 +135,7 @@ function begin(options: object): void {
   exemptLoopbackFromProxies();
 }
 
-export function beginWithOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
+export function removeOldOutputsAndCheckOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
   begin(options);
   refuseMisspellingsOf(OPTIONS_OF[caller], caller, options);
 }

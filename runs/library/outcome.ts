@@ -5,13 +5,13 @@
 import { isWarning } from '../../properties/results/remarks/index.ts';
 import {
   formatted,
-  oneLine,
-  type Paint,
-  PLAIN,
-  partText,
+  NO_COLOURS,
   type Report,
   type RunHeader,
   type RunRecord,
+  sanitizedLine,
+  shardText,
+  type TextColours,
 } from '../../reports/index.ts';
 import { failingWarnings, remarksOf } from '../../reports/remarks.ts';
 import type { ShardSummary } from '../../reports/text/part.ts';
@@ -20,9 +20,9 @@ import { EXIT, type ExitCode, exitCode, exitCodeAfterFailedWrite } from '../exit
 import { notice } from '../notices.ts';
 import { pageAssets } from '../page-assets.ts';
 import { OpenRun, type RunPlace } from '../store/open-run.ts';
-import { withoutUnsavedFailures, writeOrNotice } from '../store/results.ts';
+import { withoutUnsavedFailures, writeOrPrintProblem } from '../store/results.ts';
 
-export interface Control {
+export interface AbortAndProgressOptions {
   /** Ends the run early. Its outcome is then `interrupted`, has the exit code 130, and covers what was done. */
   readonly signal?: AbortSignal;
   /** Called when the inputs are accepted and the work begins. */
@@ -37,12 +37,12 @@ export interface ReportOptions {
   /** Also write the result to this file as a web page. */
   readonly html?: string;
   /** Colours for the text of the outcome. */
-  readonly paint?: Paint;
+  readonly paint?: TextColours;
   /** Put every step, cause and table into the text of the outcome. */
   readonly verbose?: boolean;
 }
 
-export interface RunOptions extends Control, ReportOptions, RunPlace {}
+export interface RunOptions extends AbortAndProgressOptions, ReportOptions, RunPlace {}
 
 export interface Outcome<Result> {
   /** There was at least one required check, and every required check passed. */
@@ -72,26 +72,26 @@ export function openRun(header: RunHeader, options: RunPlace): OpenRun {
 }
 
 /** Ends the record, and writes the reports that were asked for. `format` makes the text. Give `plan` only if the plan has changed during the run. */
-export function finish<R extends Finished>(
+export function finishRunAndReport<R extends Finished>(
   run: OpenRun,
   report: R,
-  format: (paint: Paint, isVerbose: boolean) => string,
+  format: (paint: TextColours, isVerbose: boolean) => string,
   options: ReportOptions,
   plan?: unknown,
 ): Outcome<R['result']> {
   const code = exitCode(report);
   const record = run.end(report, code, plan);
   /** The formats are pure functions, so they are given the look-ups in the registry of clauses, and the assets of a page. */
-  const means = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
+  const means = { paint: NO_COLOURS, clauseText, clausesOf, meaningOf, pageAssets };
   /** Each report is tried, also if another one cannot be written. */
   const reports = (['junit', 'html'] as const).map((name) => {
     const path = options[name];
-    return path === undefined || writeOrNotice(path, formatted(name, record, run.envelope, means));
+    return path === undefined || writeOrPrintProblem(path, formatted(name, record, run.envelope, means));
   });
   const final = reports.every(Boolean) && run.isKept ? code : exitCodeAfterFailedWrite(code);
   return {
     ...summary(report, final),
-    text: withoutUnsavedFailures(format(options.paint ?? PLAIN, options.verbose === true)),
+    text: withoutUnsavedFailures(format(options.paint ?? NO_COLOURS, options.verbose === true)),
     record,
     part: null,
   };
@@ -101,7 +101,7 @@ export function finish<R extends Finished>(
  * Ends a shard, whose work `did` describes. It exits as a whole run does, except that only a warning makes it inconclusive, since another shard may exercise
  * what this one has not.
  */
-export function finishPart<R extends Finished>(
+export function finishShard<R extends Finished>(
   run: OpenRun,
   report: R,
   did: string,
@@ -112,13 +112,13 @@ export function finishPart<R extends Finished>(
   const codeOfWhole = exitCode(report);
   const failing = failingWarnings(report);
   const code = codeOfWhole === EXIT.inconclusive && failing.length === 0 ? EXIT.held : codeOfWhole;
-  const failed = report.interrupted === true ? [] : run.endPart(report, code);
+  const failed = report.interrupted === true ? [] : run.endShard(report, code);
   const violated = failed.filter(({ verdict }) => verdict === 'violated');
   const error = failed.find(({ errorOf }) => errorOf !== undefined);
-  if (error !== undefined) notice(oneLine(`${error.name}: ${error.why}`));
+  if (error !== undefined) notice(sanitizedLine(`${error.name}: ${error.why}`));
   const warnings = remarksOf(report).filter(isWarning);
   const part = { shard, did, violated, path: run.path, ...(warnings.length > 0 && { warnings }) };
-  const text = partText(part, options.paint ?? PLAIN, failing);
+  const text = shardText(part, options.paint ?? NO_COLOURS, failing);
   return { ...summary(report, run.isKept ? code : exitCodeAfterFailedWrite(code)), text, record: null, part };
 }
 

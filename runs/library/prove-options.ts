@@ -29,7 +29,7 @@ export interface ProveOptions extends RunOptions, WarningOptions {
 }
 
 /** Options that only a composite has. */
-export const OF_COMPOSITES: readonly string[] = ['allow', 'logAccess', 'despiteLint'];
+export const OPTIONS_ONLY_FOR_COMPOSITES: readonly string[] = ['allow', 'logAccess', 'despiteLint'];
 
 export function refuseProof(what: string, why: string): never {
   throw usageError(`${what} cannot be proved: ${why}. finality verify checks it up to a bound`);

@@ -3,10 +3,10 @@
  * --schedule FILE` against that target. `name` is always the id of a stored failure, or a path.
  */
 import * as z from 'zod';
-import { bySchema } from '../../model/files/document.ts';
+import { readerFromSchema } from '../../model/files/document.ts';
 import { failurePath } from '../files.ts';
 import { usageError } from '../input-error.ts';
-import { fileFrom, kindOf } from '../inputs/document-file.ts';
+import { documentKindOf, readDocumentOrThrow } from '../inputs/document-file.ts';
 import { isFailureId } from '../inputs/failure-input.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Tester } from './tester.ts';
@@ -18,7 +18,7 @@ const pathOf = (name: string): string => (isFailureId(name) ? failurePath(name) 
 
 /** Returns the tester of the role that has saved this failure, or undefined if the failure is not one of `finality test`. */
 export function testerOfFailure(name: string): Tester | undefined {
-  const kind = kindOf(pathOf(name));
+  const kind = documentKindOf(pathOf(name));
   return TESTERS.find(({ failureKind }) => failureKind === kind);
 }
 
@@ -29,7 +29,7 @@ export function testerOfFailure(name: string): Tester | undefined {
 export function replaySchedule(tester: Tester, name: string, options: RunOptions): ReturnType<Tester['test']> {
   const schedule = pathOf(name);
   const kind = new RegExp(`^${tester.failureKind}$`);
-  const saved = fileFrom(schedule, { name: 'saved schedule', kind, read: bySchema(namesSchema) });
+  const saved = readDocumentOrThrow(schedule, { name: 'saved schedule', kind, read: readerFromSchema(namesSchema) });
   const isBuiltin = tester.target === 'TARGET' && saved.target.startsWith('builtin:');
   const powerLoss = saved.options === '--power-loss';
   if ((saved.options === undefined || powerLoss) && (isFailureId(name) || isBuiltin))

@@ -6,7 +6,7 @@
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
-import { PLAIN, recordedText, replayText } from '../../reports/index.ts';
+import { NO_COLOURS, recordedText, replayText } from '../../reports/index.ts';
 import { replaySavedPath } from '../../sims/model-checker/explorer/replay.ts';
 import { failureFields } from '../../sims/run/failures/failure.ts';
 import { checkReplay, replayResult } from '../../sims/run/failures/replay.ts';
@@ -17,16 +17,16 @@ import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { InputError } from '../input-error.ts';
 import { isDraftFile } from '../inputs/drafts/draft-file.ts';
 import { failureJson } from '../inputs/failure-input.ts';
-import { isWalk, type Named, readWalk } from '../inputs/read-walk.ts';
-import { draftOf, systemFrom, systemUnder } from '../inputs/recorded-system.ts';
+import { isSavedPathFile, readSavedPathWithModel, type SystemFinder } from '../inputs/read-walk.ts';
+import { draftOf, systemFrom, withRecordedProfile } from '../inputs/recorded-system.ts';
 import { readAnyFailure, systemNamed } from '../kinds/engines.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
 import { type Input, isPath, pathOf, resolveDraftInput } from './given.ts';
-import { beginWithOptions } from './option-names.ts';
-import { type Control, finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
+import { removeOldOutputsAndCheckOptions } from './option-names.ts';
+import { type AbortAndProgressOptions, finishRunAndReport, type Outcome, openRun, type RunOptions } from './outcome.ts';
 
-export interface ReplayOptions extends Omit<RunOptions, keyof Control | 'resume'> {
+export interface ReplayOptions extends Omit<RunOptions, keyof AbortAndProgressOptions | 'resume'> {
   /** Another draft; needed if the failure was found in a draft or protocol of one's own. */
   readonly draft?: Input;
   /** The text has every event that a party receives, and what follows from it, not only registry steps. */
@@ -40,7 +40,7 @@ export interface Replayed extends Outcome<ReplayResult> {
 
 /** `failure`: an id under `.finality/failures`, a path, or one of the `failures` of `simulate`. */
 export async function replay(failure: Input, options: ReplayOptions = {}): Promise<Replayed> {
-  beginWithOptions('replay', options);
+  removeOldOutputsAndCheckOptions('replay', options);
   refuseOverwriting(undefined, options);
   const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
   const draft = options.draft === undefined ? undefined : resolveDraftInput(options.draft);
@@ -52,7 +52,7 @@ export async function replay(failure: Input, options: ReplayOptions = {}): Promi
   const draftFiles = filesOfOptions({ draft: draft?.definition === undefined ? (draft?.name ?? '') : '' });
   const files = [...(path === undefined ? [] : [path]), ...draftFiles];
   const run = openRun(headerOf('replay', files, { failure: result.id, draft: draftOf(system).name }), options);
-  const outcome = finish(
+  const outcome = finishRunAndReport(
     run,
     { kind: 'replay', result },
     (paint, isVerbose) => replayText(result, paint, options.full === true, isVerbose),
@@ -73,16 +73,16 @@ async function rerunFailure(
 ): Promise<Parsed<Rerun>> {
   let asked: System | undefined;
   /** A failure file may come from anywhere, so a draft file that it names runs only if the caller names it too. */
-  const named: Named = (recorded, kind) => {
+  const named: SystemFinder = (recorded, kind) => {
     asked = draft === undefined ? undefined : systemFrom(draft.name, kind, draft.definition, [], recorded);
     if (!isDraftFile(recorded)) return systemNamed(recorded);
     if (asked !== undefined) return parsed(asked);
     return refused('/draft', `it was found in the draft file ${recorded}`, `name it: --draft ${recorded}`);
   };
   /** Returns the recorded model, under the caller's draft if there is one. */
-  const chosen = (recorded: System): System => (asked === undefined ? recorded : systemUnder(asked, recorded));
-  if (isWalk(value)) {
-    const read = await readWalk(value, (recorded, kind) => {
+  const chosen = (recorded: System): System => (asked === undefined ? recorded : withRecordedProfile(asked, recorded));
+  if (isSavedPathFile(value)) {
+    const read = await readSavedPathWithModel(value, (recorded, kind) => {
       const system = named(recorded, kind);
       return system.ok ? parsed(chosen(system.value)) : system;
     });
@@ -108,7 +108,7 @@ async function rerunFailure(
 function cannotReplay(path: string, problems: readonly InputProblem[], file: unknown): InputError {
   const recorded = failureFields.recorded.safeParse(Object(file).recorded);
   const shown =
-    recorded.success && problems[0]?.pointer !== '/draft' ? `\n\n${recordedText(recorded.data, PLAIN)}` : '';
+    recorded.success && problems[0]?.pointer !== '/draft' ? `\n\n${recordedText(recorded.data, NO_COLOURS)}` : '';
   const error = new InputError(path, problems);
   error.message = `CANNOT REPLAY\n${error.message}${shown}`;
   return error;

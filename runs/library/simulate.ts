@@ -8,7 +8,7 @@
 
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
-import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
+import { campaignText, earlyFailureText, NO_COLOURS } from '../../reports/index.ts';
 import { journaled } from '../../sims/run/campaign/block-journal.ts';
 import type { FailingRun } from '../../sims/run/campaign/block-result.ts';
 import { scenarioOf } from '../../sims/run/campaign/campaign.ts';
@@ -20,18 +20,22 @@ import { traceLines } from '../../sims/run/observations/trace-lines.ts';
 import { runWithChoices } from '../../sims/run/run.ts';
 import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
-import { simulationOf, unreachedChangeRemarks, violationsBeyondWithin } from '../authors/verification/campaign.ts';
+import {
+  runAndJudgeCampaign,
+  unreachedChangeRemarks,
+  warningsOfViolationsOutsideBounds,
+} from '../authors/verification/campaign.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
-import { shownName } from '../files.ts';
-import { formOfCampaign } from '../fingerprints/campaign-form.ts';
+import { pathForMessage } from '../files.ts';
+import { normalFormOfCampaign } from '../fingerprints/campaign-form.ts';
 import { usageError } from '../input-error.ts';
-import { fileFrom } from '../inputs/document-file.ts';
+import { readDocumentOrThrow } from '../inputs/document-file.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
 import {
-  FILE_DETAILS,
+  FILE_DETAILS_BY_DRAFT,
   type FileWarnings,
-  refuseIdleEdits,
-  transitionsWrittenIn,
+  refuseEditsWithoutEffect,
+  trackEditedTransitionsOf,
 } from '../inputs/drafts/file-details.ts';
 import { draftOf } from '../inputs/recorded-system.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
@@ -39,15 +43,21 @@ import { kindRecordedAs, modelKindOf } from '../kinds/index.ts';
 import type { SimulationInput } from '../kinds/kind.ts';
 import { notice } from '../notices.ts';
 import type { OpenRun } from '../store/open-run.ts';
-import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/results.ts';
+import { MOST_RUNS, refuseOverwriting, resolveRandomSeed, saveFailures } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
 import { onDemandPool } from '../workers/worker-pool.ts';
-import { PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
-import { type DraftInput, type Input, type ResolvedInputs, refuseIdle, resolveInputs } from './given.ts';
-import { beginWithOptions } from './option-names.ts';
-import { finish, finishPart, type Outcome, openRun, type RunOptions } from './outcome.ts';
+import { faultPlanModelOf, PLAN_FILE, PlanRun } from './fault-plan.ts';
+import {
+  type DraftInput,
+  type Input,
+  type ResolvedInputs,
+  refuseOptionsWithoutEffect,
+  resolveInputs,
+} from './given.ts';
+import { removeOldOutputsAndCheckOptions } from './option-names.ts';
+import { finishRunAndReport, finishShard, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { type WarningOptions, warningRulesFrom } from './warning-rules.ts';
-import { onWorkers, type WorkerOptions, workersFrom } from './work.ts';
+import { type WorkerOptions, withWorkerPool, workersFrom } from './work.ts';
 
 export const SIMULATE_DEFAULTS = { runs: '20000', seed: '1', faults: 'main', minimum: '1' } as const;
 
@@ -99,7 +109,7 @@ export interface Simulated extends Outcome<CampaignResult> {
  * expect(ok, text).toBe(true);
  */
 export async function simulate(input: Input, options: SimulateOptions = {}): Promise<Simulated> {
-  beginWithOptions('simulate', options);
+  removeOldOutputsAndCheckOptions('simulate', options);
   const shard = options.shard === undefined ? null : shardFrom(options.shard);
   /** A wrong value of `workers` is refused here, before a record begins. */
   workersFrom(options);
@@ -112,7 +122,7 @@ export async function simulate(input: Input, options: SimulateOptions = {}): Pro
   const planned = planFrom(asked, options);
   const header = {
     ...headerOf('campaign', asked.files, planned.plan, shard),
-    test: formOfCampaign(planned, options.faults),
+    test: normalFormOfCampaign(planned, options.faults),
   };
   return runCampaign(planned, openRun(header, options), options);
 }
@@ -142,8 +152,8 @@ export function runOfPlan(
   path: string,
   options: TraceOptions = {},
 ): { readonly lines: readonly string[]; readonly exitCode: ExitCode } {
-  const subject = planSubjectOf(subjectOf(resolveInputs(input, options), options));
-  const run = new PlanRun(subject, fileFrom(path, PLAN_FILE), shownName(path));
+  const subject = faultPlanModelOf(subjectOf(resolveInputs(input, options), options));
+  const run = new PlanRun(subject, readDocumentOrThrow(path, PLAN_FILE), pathForMessage(path));
   const ending = (exitCode: ExitCode, verdict: string) => ({ exitCode, lines: [...String(run).split('\n'), verdict] });
   const violation = run.violation();
   if (violation !== undefined) return ending(EXIT.violated, `violated: ${violation}`);
@@ -159,7 +169,7 @@ export function runOfPlan(
 
 function subjectOf(asked: ResolvedInputs, options: TraceOptions): SimulationInput {
   const kind = modelKindOf(asked.file, asked.draft);
-  refuseIdle(options, kind.called, (option) => kind.idleInSimulation.includes(option));
+  refuseOptionsWithoutEffect(options, kind.nameInMessages, (option) => kind.optionsRefusedBySim.includes(option));
   return kind.simulation(asked.file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
 }
 
@@ -171,16 +181,16 @@ const draftIn = (system: System): object => ('draft' in system ? Object(system.d
 
 /** Returns the remarks and the accepted warnings of the user's model file or draft file. */
 function fileOf(kind: SimulationInput['kind'], system: System): FileWarnings | undefined {
-  return kindRecordedAs(kind).fileOf?.(system) ?? FILE_DETAILS.get(draftIn(system));
+  return kindRecordedAs(kind).fileOf?.(system) ?? FILE_DETAILS_BY_DRAFT.get(draftIn(system));
 }
 
 export function planFrom(asked: ResolvedInputs, options: PlanOptions): PlannedCampaign {
   const runs = integerFrom('--runs', options.runs ?? SIMULATE_DEFAULTS.runs, 1, MOST_RUNS);
   const minimum = integerFrom('--minimum', options.minimum ?? SIMULATE_DEFAULTS.minimum, 1, 1_000_000_000);
-  const seed = freshSeed(String(options.seed ?? SIMULATE_DEFAULTS.seed));
+  const seed = resolveRandomSeed(String(options.seed ?? SIMULATE_DEFAULTS.seed));
   const { kind, system, act, scenarios, remarks = [] } = subjectOf(asked, options);
   const file = fileOf(kind, system);
-  refuseIdleEdits(file);
+  refuseEditsWithoutEffect(file);
   const warningRules = warningRulesFrom(options, file);
   // A plan with the default rules reads as it has in every release, so the runs of those releases can be resumed.
   const rules = warningRules.fails && warningRules.accepted.length === 0 ? {} : { warningRules };
@@ -212,11 +222,11 @@ export async function runCampaign(
     result: judged,
     found,
     interrupted,
-  } = await onWorkers(pool, options, ({ runner, stop, campaign, show }) => {
+  } = await withWorkerPool(pool, options, ({ runner, stop, campaign, show }) => {
     const failing = onFirstFailure && showingFirst(preview, onFirstFailure);
     /** These remarks name the edited transitions that no run takes. They are computed first, since the blocks may or may not fill the same tables. */
-    ofChange = unreachedChangeRemarks(system, plan, preview, transitionsWrittenIn(draftIn(system)));
-    return simulationOf(system, (model) =>
+    ofChange = unreachedChangeRemarks(system, plan, preview, trackEditedTransitionsOf(draftIn(system)));
+    return runAndJudgeCampaign(system, (model) =>
       searchCampaign(journaled(runner, run), model, plan, plan.runs, plan.minimum, {
         corpus: plan.corpus,
         blockRuns: plan.blockRuns,
@@ -234,8 +244,8 @@ export async function runCampaign(
     ...(fileOf(plan.kind, system)?.remarks ?? []),
     ...ofDocument,
     ...(interrupted ? [] : ofChange),
-    ...(kindRecordedAs(plan.kind).afterCampaign?.(system, judged.runs, found.length > 0) ?? []),
-    ...violationsBeyondWithin(judged),
+    ...(kindRecordedAs(plan.kind).blindSpotsAfterCampaign?.(system, judged.runs, found.length > 0) ?? []),
+    ...warningsOfViolationsOutsideBounds(judged),
   ];
   const result =
     remarks.length === 0 ? judged : { ...judged, remarks, warningRules: plan.warningRules ?? warningRulesFrom({}) };
@@ -243,12 +253,12 @@ export async function runCampaign(
   const report = { kind: 'campaign', result, interrupted } as const;
   const failures = found.map(({ failure }) => failure);
   if (shard !== null)
-    return { ...finishPart(run, report, `${result.runs} of ${plan.runs} runs of ${system.name}`, options), failures };
+    return { ...finishShard(run, report, `${result.runs} of ${plan.runs} runs of ${system.name}`, options), failures };
   if (run.isStored) saveFailures(found);
   /** After a time budget, the same plan with this many runs gives the same result. */
   const done = { ...plan, runs: result.requested };
   return {
-    ...finish(run, report, (paint, isVerbose) => campaignText(result, paint, isVerbose), options, done),
+    ...finishRunAndReport(run, report, (paint, isVerbose) => campaignText(result, paint, isVerbose), options, done),
     failures,
   };
 }
@@ -259,10 +269,10 @@ function showingFirst(
   show: (text: string) => void,
 ): ((runs: readonly FailingRun[]) => void) | undefined {
   let found = preview.firstFailure();
-  if (found !== undefined) return void show(earlyFailureText(found, PLAIN));
+  if (found !== undefined) return void show(earlyFailureText(found, NO_COLOURS));
   return (runs) => {
     if (found !== undefined) return;
     found = preview.firstFailureAmong(runs);
-    if (found !== undefined) show(earlyFailureText(found, PLAIN));
+    if (found !== undefined) show(earlyFailureText(found, NO_COLOURS));
   };
 }

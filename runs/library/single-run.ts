@@ -5,9 +5,9 @@
  * An observation's `seq` is its index in the trace, and its `at` is its time in ms. A violation's `at` is the `seq` of the observation that completes it.
  */
 import type { Observation } from '../../model/observation.ts';
-import { traceWords } from '../../properties/event-words.ts';
+import { phrasesOfTrace } from '../../properties/event-words.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
-import { sentence } from '../../properties/sentences.ts';
+import { sentenceOfObservation } from '../../properties/sentences.ts';
 import type { SimulatedRunRecord } from '../../sims/run/run.ts';
 import type { System } from '../../sims/system.ts';
 
@@ -32,7 +32,7 @@ export function stepsOf(
 ): readonly string[] {
   const cut = trace.slice(0, end + 1);
   const steps = new Set([...registrySteps(cut), ...violations.map(({ at }) => at)]);
-  const words = traceWords(cut);
+  const words = phrasesOfTrace(cut);
   /** With several composites in one run, each sentence must name its composite. */
   const isShared = system.concurrentCopies(scenario) > 1;
   // The generic engine reports its steps as observations of the type `stepped`.
@@ -43,7 +43,7 @@ export function stepsOf(
   const repeats = new Map<string, { readonly text: string; readonly at: number; readonly times: number }>();
   for (const each of shown) {
     const violated = violations.filter(({ at }) => at === each.seq).map(({ property }) => property);
-    const text = `${sentence(each, isShared, words[each.seq])}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
+    const text = `${sentenceOfObservation(each, isShared, words[each.seq])}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
     const key = each.type === 'crashed' || each.type === 'restarted' ? String(each.seq) : text;
     const { at, times } = repeats.get(key) ?? { at: each.at, times: 0 };
     repeats.set(key, { text, at, times: times + 1 });

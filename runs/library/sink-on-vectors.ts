@@ -10,12 +10,12 @@ import type { ChangeVectors, SinkOnVectors } from '../../properties/results/resu
 import type { RunHeader } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import { sinkVerdict, verdictOnError, verdictOnHooks } from '../authors/change-vectors/sink-verdict.ts';
-import { formOfScripts } from '../fingerprints/script-form.ts';
+import { normalFormOfScripts } from '../fingerprints/script-form.ts';
 import { VERSION } from '../version.ts';
 import { type ConformanceOptions, planConformance } from './conformance-plan.ts';
 import { effortOfOptions } from './suite-options.ts';
-import { namingOf, roleFrom, type TargetInput, withTarget } from './target.ts';
-import { limitsOf, untilEnded } from './test-run.ts';
+import { roleFrom, type TargetInput, targetNamesOf, withTarget } from './target.ts';
+import { parseTestLimits, runUntilSignalOrTimeout } from './test-run.ts';
 
 export type SinkOptions = Pick<
   ConformanceOptions,
@@ -25,7 +25,7 @@ export type SinkOptions = Pick<
 /** The header of a comparison, with the target, its files and its options. The record stays one of a comparison, so no policy takes it for the sink suite. */
 export function headerWithSink(ofComparison: RunHeader, input: string, options: SinkOptions): RunHeader {
   const role = roleFrom('sink', input);
-  const naming = namingOf(role, input, options);
+  const naming = targetNamesOf(role, input, options);
   const ofTest = planConformance(role, naming, null, options).header(effortOfOptions(role.name, options));
   const { probe, effort } = Object(ofTest.plan);
   const isNew = ({ path }: RunHeader['files'][number]): boolean =>
@@ -40,7 +40,7 @@ export function headerWithSink(ofComparison: RunHeader, input: string, options: 
       ...classified('comparison', { sink: { target: naming.shown, probe, effort } }),
     },
     ...(options.probe !== undefined && {
-      test: formOfScripts({ probe: options.probe, run: options.startCmd ?? input }),
+      test: normalFormOfScripts({ probe: options.probe, run: options.startCmd ?? input }),
     }),
   };
 }
@@ -56,13 +56,13 @@ export async function sinkOnVectors(
   openRecord: () => void = () => {},
 ): Promise<SinkOnVectors> {
   const role = roleFrom('sink', input);
-  const { shown } = namingOf(role, input, options);
+  const { shown } = targetNamesOf(role, input, options);
   if (role.name === 'hooks') return verdictOnHooks(shown, vectors);
-  const { responseTimeoutMs, jobs } = limitsOf(options);
+  const { responseTimeoutMs, jobs } = parseTestLimits(options);
   let folders = 0;
   return withTarget(role, input, { ...options, beforeLoading: openRecord }, (target, scratch, conceal) => {
     openRecord();
-    return untilEnded(options, undefined, async ({ signal }) => {
+    return runUntilSignalOrTimeout(options, undefined, async ({ signal }) => {
       const running = runVectors(vectors, {
         target,
         level: 'MUST',

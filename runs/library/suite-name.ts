@@ -58,13 +58,13 @@ export interface SuiteNode {
 const descendantsOf = <Node>(node: Node, childrenOf: (node: Node) => readonly Node[] | undefined): readonly Node[] =>
   (childrenOf(node) ?? []).flatMap((child) => [child, ...descendantsOf(child, childrenOf)]);
 
-export function namesakesInVitest(suite: TaskNode | undefined, file: TaskNode | undefined): number | undefined {
+export function sameTitledSuitesInVitest(suite: TaskNode | undefined, file: TaskNode | undefined): number | undefined {
   if (suite === undefined || file?.tasks === undefined) return undefined;
   const suites = descendantsOf(file, ({ tasks }) => tasks).filter(({ tasks }) => tasks !== undefined);
   return suites.filter(({ name }) => name === suite.name).indexOf(suite);
 }
 
-export function namesakesInMocha(suite: SuiteNode | undefined): number | undefined {
+export function sameTitledSuitesInMocha(suite: SuiteNode | undefined): number | undefined {
   if (suite?.suites === undefined) return undefined;
   const rootOf = (node: SuiteNode): SuiteNode => (node.parent ? rootOf(node.parent) : node);
   const suites = descendantsOf(rootOf(suite), (node) => node.suites);

@@ -13,7 +13,7 @@
 import { demandForStore, type HooksOptions, storesIn, UNNAMED } from '../../conformance/harness/hooks-options.ts';
 import { combinedEffort, type Effort } from '../../properties/results/effort.ts';
 import { LEDGER, PAST_ORDERS, PAST_ORDERS_AMOUNT, USUAL_FUNDS } from '../../properties/results/ledger-effort.ts';
-import type { PLAN_MEMBERS } from '../../reports/policy/plan-members.ts';
+import type { PLAN_FIELDS } from '../../reports/policy/plan-members.ts';
 import { shortDigest } from '../fingerprints/test-form.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 
@@ -22,7 +22,7 @@ type EffortOf = (options: ConformanceOptions, role: string) => Effort;
 /** An option adds to the effort, or a policy compares it through a member of the run's plan, or it is harmless. */
 export type OptionRow = (
   | { readonly effortOf: EffortOf }
-  | { readonly comparedThrough: keyof (typeof PLAN_MEMBERS)['conformance'] | 'checks' | 'test' | 'shard' }
+  | { readonly comparedThrough: keyof (typeof PLAN_FIELDS)['conformance'] | 'checks' | 'test' | 'shard' }
   | { readonly harmlessBecause: string }
 ) & { readonly members?: Readonly<Record<string, OptionRow>> };
 

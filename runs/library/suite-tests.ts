@@ -16,7 +16,7 @@ import type { ConformanceResult } from '../../properties/results/result.ts';
 import { asksForShortRun } from '../../properties/results/short-run.ts';
 import { conformanceChecks } from '../../reports/conformance-checks.ts';
 import { type Cause, causesOf, isSameCause } from '../../reports/explanation/causes.ts';
-import { type Check, oneLine } from '../../reports/index.ts';
+import { type Check, sanitizedLine } from '../../reports/index.ts';
 import {
   checksOfWarnings,
   failingWarnings,
@@ -24,15 +24,15 @@ import {
   remarksOf,
   warningText,
 } from '../../reports/remarks.ts';
-import { causeMessage, openMessages, withOptionNames } from '../../reports/text/test-failure.ts';
+import { causeMessage, unpassedCheckMessages, withOptionNames } from '../../reports/text/test-failure.ts';
 import { InputError } from '../input-error.ts';
-import { KEEPS_ITS_VERDICT, type Ruling } from '../store/gating.ts';
+import { type GateEffectOnExitCode, NO_GATE_EFFECT } from '../store/gating.ts';
 import { ConformanceRun } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
-import { withinWordLimit, withoutRepeats } from './named-gaps.ts';
+import { withinWordLimit, withoutGapsAlreadyPrinted } from './named-gaps.ts';
 import { optionsInProject, targetInProject } from './project-paths.ts';
 import { type AnyTarget, type RoleName, roleFrom } from './target.ts';
-import type { SuitePlace } from './test-runner.ts';
+import type { SuiteLocation } from './test-runner.ts';
 
 export interface Test {
   /** The name by which the messages of other tests refer to this one. */
@@ -101,7 +101,7 @@ const whySkipped = ({ verdict, why }: Check): string =>
   verdict === 'violated' ? `it breaks only clauses that do not count at this level: ${why}` : why;
 
 export class SuiteTests {
-  private readonly begin: (place: SuitePlace) => ConformanceRun;
+  private readonly begin: (place: SuiteLocation) => ConformanceRun;
   private readonly options: ConformanceOptions;
   private readonly tests: readonly Test[];
   private readonly verdicts = new Map<Test, Verdict>();
@@ -126,7 +126,7 @@ export class SuiteTests {
   }
 
   /** Throws if the test fails, and returns why it is skipped. A retry gets the first verdict, or it could hide a race. */
-  async run(test: Test, place: SuitePlace): Promise<string | undefined> {
+  async run(test: Test, place: SuiteLocation): Promise<string | undefined> {
     const {
       is,
       text,
@@ -149,7 +149,7 @@ export class SuiteTests {
    * Runs several tests as one test of the runner. Throws if any of them fails. Returns why the whole is skipped: no case applies, or a
    * failure is left to a baseline, to the CI gate or to an earlier test.
    */
-  async runAsOne(tests: readonly Test[], place: SuitePlace): Promise<string | undefined> {
+  async runAsOne(tests: readonly Test[], place: SuiteLocation): Promise<string | undefined> {
     const failures: CaseFailure[] = [];
     const skips = new Map<Test, string>();
     for (const test of tests) {
@@ -171,41 +171,41 @@ export class SuiteTests {
   /** Returns the lines of the warnings that these tests have found. */
   warningsOf(tests: readonly Test[]): readonly string[] {
     return [...this.warnings].flatMap(([text, test]) =>
-      tests.includes(test) ? `Warning: ${withOptionNames(oneLine(text))}` : [],
+      tests.includes(test) ? `Warning: ${withOptionNames(sanitizedLine(text))}` : [],
     );
   }
 
   /** Throws if the suite would be green without a verdict, or with a record that the CI gate will refuse. Returns what its pass does not cover. */
-  conclude(title: string, place: SuitePlace): string | undefined {
+  conclude(title: string, place: SuiteLocation): string | undefined {
     const verdicts = [...this.verdicts.values()];
     if (verdicts.every(({ is }) => is === 'skipped'))
       throw testFailure(`nothing was judged: ${verdicts.at(-1)?.text ?? 'no case was run'}`);
     if (!this.hasVerdict) throw testFailure(`nothing was judged: see the test ${this.tests[0]?.id}`);
-    const ruling = this.hasThrown ? KEEPS_ITS_VERDICT : this.ruling();
+    const ruling = this.hasThrown ? NO_GATE_EFFECT : this.ruling();
     if (ruling.kind === 'refused') throw testFailure(ruling.why);
     if (this.begun === undefined || verdicts.some(({ is }) => is === 'failed')) return undefined;
     const { run, suite } = this.begun;
-    const result = run.described(suite.result(run.shown));
+    const result = run.resultForReport(suite.result(run.shown));
     const remarks = remarksOf({ kind: 'conformance', result });
     const textsOfKind = (kind: Remark['kind']) => textsOf(remarks.filter((each) => each.kind === kind));
     const allGaps = [...gapsWithoutWarning(result.unseen, remarks), ...textsOfKind('not tested')];
     /** The first gap of a short run says that it is one, which each suite must say for itself. */
     const ownGaps = result.isShortRun === true ? allGaps.slice(0, 1) : [];
-    const gaps = [...ownGaps, ...withoutRepeats(allGaps.slice(ownGaps.length), title, place)];
+    const gaps = [...ownGaps, ...withoutGapsAlreadyPrinted(allGaps.slice(ownGaps.length), title, place)];
     const lines = [...gaps.map((gap) => `Not tested: ${gap}.`), ...textsOfKind('note').map((text) => `Note: ${text}.`)];
-    const all = lines.map((line) => withOptionNames(oneLine(line)));
+    const all = lines.map((line) => withOptionNames(sanitizedLine(line)));
     return (this.options.verbose === true ? all : withinWordLimit(all)).join('\n') || undefined;
   }
 
-  private ruling(ofTest?: readonly Check[]): Ruling {
+  private ruling(ofTest?: readonly Check[]): GateEffectOnExitCode {
     const stored = this.options.store === true ? this.begun?.run.record : undefined;
-    return stored?.ruling(ofTest) ?? KEEPS_ITS_VERDICT;
+    return stored?.ruling(ofTest) ?? NO_GATE_EFFECT;
   }
 
-  private async judged(test: Test, place: SuitePlace): Promise<Verdict> {
+  private async judged(test: Test, place: SuiteLocation): Promise<Verdict> {
     if (this.begun === undefined) {
       const run = this.begin(place);
-      this.begun = { run, suite: new SuiteInPieces(run.role, run.question) };
+      this.begun = { run, suite: new SuiteInPieces(run.role, run.suiteRequest) };
     }
     const { run, suite } = this.begun;
     if (this.mayRunAhead(test, place, this.begun)) this.runAhead(test, this.begun);
@@ -215,7 +215,7 @@ export class SuiteTests {
     if (this.verdicts.size < this.tests.length) {
       /** Under a filter of names, or if the runner stops at a failure, the other tests never come. */
       if (place.isFiltered === true || verdict.is === 'failed')
-        run.record?.keepChecksSoFar({ kind: 'conformance', result: run.described(suite.result(run.shown)) });
+        run.record?.keepChecksSoFar({ kind: 'conformance', result: run.resultForReport(suite.result(run.shown)) });
       return verdict;
     }
     await this.ahead;
@@ -227,7 +227,7 @@ export class SuiteTests {
   }
 
   /** Cases must not run ahead of tests that never come, as under a filter of names. So only the second test of a whole suite starts them. */
-  private mayRunAhead(test: Test, place: SuitePlace, { run, suite }: BegunSuite): boolean {
+  private mayRunAhead(test: Test, place: SuiteLocation, { run, suite }: BegunSuite): boolean {
     const [first, second] = this.tests;
     const followsFirst = test === second && first !== undefined && this.verdicts.has(first);
     const hasManyJobs =
@@ -261,7 +261,7 @@ export class SuiteTests {
     const piece = (await this.resultAhead(test, suite)) ?? (await run.judge(runNow, test.seconds));
     /** The case about all power cuts of the run belongs to the search, which comes last. */
     const cases = piece.cases.filter(({ id }) => isSearch || test.cases.includes(id));
-    const own = this.verdictOn(run.described({ ...piece, cases }), test);
+    const own = this.verdictOn(run.resultForReport({ ...piece, cases }), test);
     const isBlocked = hadFailedFatally && own.checks?.every(({ verdict }) => verdict !== 'violated') === true;
     return { ...own, isBlocked };
   }
@@ -271,11 +271,18 @@ export class SuiteTests {
       suite === 'schedules' || result.cases.some(({ id }) => id === name);
     const checks = conformanceChecks(result).filter(isOwn);
     this.hasVerdict ||= checks.some(({ verdict }) => verdict === 'held' || verdict === 'violated');
-    const problems = [...causesOf(checks).map((cause) => this.explanationOf(cause, test)), ...openMessages(checks)];
+    const problems = [
+      ...causesOf(checks).map((cause) => this.explanationOf(cause, test)),
+      ...unpassedCheckMessages(checks),
+    ];
     /** A timer that never fires can show as any failure: a missing response, a missing retry, or a start that does not end. */
     const hints = areTimersFake() ? [FAKE_TIMERS] : [];
     const ofWarnings = this.checksOfNewWarnings(result, test);
-    const messages = [...problems, ...(problems.length > 0 ? hints : []), ...ofWarnings.map(({ why }) => oneLine(why))];
+    const messages = [
+      ...problems,
+      ...(problems.length > 0 ? hints : []),
+      ...ofWarnings.map(({ why }) => sanitizedLine(why)),
+    ];
     if (messages.length > 0) return { is: 'failed', text: messages.join('\n\n'), checks: [...checks, ...ofWarnings] };
     if (checks.some(({ verdict }) => verdict === 'held')) return { is: 'passed', text: '' };
     const [first] = checks;
@@ -296,7 +303,7 @@ export class SuiteTests {
   private explanationOf(cause: Cause, test: Test): string {
     const first = this.explained.find((each) => isSameCause(each.cause.example, cause.example));
     if (first !== undefined && this.options.verbose !== true)
-      return oneLine(`the same cause as in the test ${first.test.id}: ${first.cause.example.explanation.harm}`);
+      return sanitizedLine(`the same cause as in the test ${first.test.id}: ${first.cause.example.explanation.harm}`);
     this.explained.push({ cause, test });
     return causeMessage(cause, this.options);
   }

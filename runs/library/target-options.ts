@@ -4,8 +4,8 @@
  */
 
 import { type HooksOptions, storesIn } from '../../conformance/harness/hooks-options.ts';
-import { quoted } from '../../reports/index.ts';
-import { withoutValue } from '../secrets.ts';
+import { shellQuoted } from '../../reports/index.ts';
+import { headerWithHiddenValue } from '../secrets.ts';
 
 /** The options whose value is one string. */
 const OPTIONS_WITH_STRING_VALUE = [
@@ -65,9 +65,9 @@ export const commandsIn = (options: TargetOptions): readonly string[] => {
 export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {
   const words = OPTIONS_WITH_STRING_VALUE.flatMap((name) => {
     const value = options[name];
-    return value === undefined ? [] : [`${flagOf(name)} ${quoted(conceal(value))}`];
+    return value === undefined ? [] : [`${flagOf(name)} ${shellQuoted(conceal(value))}`];
   });
-  const headers = (options.headers ?? []).map((line) => `--header ${quoted(withoutValue(line))}`);
+  const headers = (options.headers ?? []).map((line) => `--header ${shellQuoted(headerWithHiddenValue(line))}`);
   const switches = (['yesSandbox', 'powerLoss'] as const).filter((name) => options[name] === true).map(flagOf);
   const all = [...switches, ...words, ...headers];
   return all.length === 0 ? undefined : all.join(' ');
@@ -75,13 +75,22 @@ export function targetOptionsIn(options: TargetOptions, conceal = (text: string)
 
 const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
-const OPTIONS_OF_REGRESSION_TEST: readonly string[] = [...OPTIONS_WITH_STRING_VALUE, 'yesSandbox', 'powerLoss', 'level', 'callTimeout', 'workflow'];
+const OPTIONS_OF_REGRESSION_TEST: readonly string[] = [
+  ...OPTIONS_WITH_STRING_VALUE,
+  'yesSandbox',
+  'powerLoss',
+  'level',
+  'callTimeout',
+  'workflow',
+];
 
 /** The options that a regression test needs too, as the library takes them, without secrets. */
 export function optionsToRepeat(options: TargetOptions, conceal: (text: string) => string): Record<string, unknown> {
-  const given = Object.entries(options).filter(([name, value]) => OPTIONS_OF_REGRESSION_TEST.includes(name) && value !== undefined);
+  const given = Object.entries(options).filter(
+    ([name, value]) => OPTIONS_OF_REGRESSION_TEST.includes(name) && value !== undefined,
+  );
   return {
     ...Object.fromEntries(given.map(([name, value]) => [name, typeof value === 'string' ? conceal(value) : value])),
-    ...(options.headers && { headers: options.headers.map(withoutValue) }),
+    ...(options.headers && { headers: options.headers.map(headerWithHiddenValue) }),
   };
 }

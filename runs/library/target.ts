@@ -15,7 +15,7 @@ import {
 } from '../../conformance/harness/process/targets/in-process.ts';
 import { CannotStart, type Target, type TargetBase } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
-import { targetNamed, withServer, withSharedState } from '../../conformance/harness/runner/named-target.ts';
+import { targetNamed, withCommandedServer, withSharedState } from '../../conformance/harness/runner/named-target.ts';
 import { ignoredOptions } from '../../conformance/harness/runner/role-options.ts';
 import { CouldNotRun } from '../../conformance/io/could-not-run.ts';
 import { UncaughtErrorWatch } from '../../conformance/io/uncaught-errors.ts';
@@ -23,12 +23,12 @@ import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
-import { fileFrom } from '../inputs/document-file.ts';
+import { readDocumentOrThrow } from '../inputs/document-file.ts';
 import { notice } from '../notices.ts';
 import { ROLE_LOADERS, roleNamed } from '../role-named.ts';
-import { concealingRun } from '../run-secrets.ts';
-import { Scratch } from '../scratch.ts';
-import type { Conceal } from '../secrets.ts';
+import { secretHiderForRun } from '../run-secrets.ts';
+import { TemporaryRunFolder } from '../scratch.ts';
+import type { SecretHider } from '../secrets.ts';
 import { commandsIn, type TargetOptions } from './target-options.ts';
 
 export type { RoleName } from '../role-named.ts';
@@ -53,28 +53,28 @@ export type AnyTarget = TargetInput | CreateHooks;
 
 const isTarget = (input: object): input is Target => 'start' in input && 'cannotCrash' in input;
 
-export interface Naming {
+export interface TargetNames {
   /** The target is a function or an object of the caller. */
   readonly isInProcess: boolean;
   /** The name as it was given, which may hold a password. */
   readonly name: string;
   /** The name without secrets, which reports show. */
   readonly shown: string;
-  readonly conceal: Conceal;
+  readonly conceal: SecretHider;
 }
 
 /** Returns the names of a target, and the function that hides its secrets. `file` is the content of the target's file, once that has been read. */
-export function namingOf(
+export function targetNamesOf(
   role: Role,
   input: AnyTarget,
   options: TargetOptions & { readonly name?: string },
   file?: object,
-): Naming {
+): TargetNames {
   const isRunnable = typeof input === 'function' || (typeof input === 'object' && input !== null);
   if (typeof input !== 'string' && !isRunnable)
     throw usageError(`${String(input)} is no target`, `give a name, or the function ${role.factory} of your module`);
   const name = typeof input === 'string' ? input : isTarget(input) ? input.name : `the ${options.name ?? role.name}`;
-  const conceal = concealingRun({
+  const conceal = secretHiderForRun({
     given: [name, ...commandsIn(options)],
     headers: options.headers,
     described: [file, options.provider],
@@ -95,9 +95,9 @@ export async function withTarget<T>(
   role: Role,
   input: AnyTarget,
   options: TargetOptions & { readonly beforeLoading?: () => void },
-  work: (target: TargetBase, scratch: Scratch, conceal: Conceal) => Promise<T>,
+  work: (target: TargetBase, scratch: TemporaryRunFolder, conceal: SecretHider) => Promise<T>,
 ): Promise<T> {
-  let { name, shown, conceal } = namingOf(role, input, options);
+  let { name, shown, conceal } = targetNamesOf(role, input, options);
   const commands = commandsOf(options);
   const ignored = ignoredOptions(role, name, {
     ...commands,
@@ -105,7 +105,7 @@ export async function withTarget<T>(
     powerLoss: options.powerLoss || undefined,
   });
   if (ignored.length > 0) throw new InputError(shown, ignored, EXIT.usage);
-  const scratch = new Scratch();
+  const scratch = new TemporaryRunFolder();
   let target: TargetBase | undefined;
   const uncaughtErrors = new UncaughtErrorWatch(input);
   try {
@@ -115,20 +115,20 @@ export async function withTarget<T>(
     target = orThrow(shown, await (isModule ? uncaughtErrors.inside(open) : open()), EXIT.usage);
     if (role.withExtras !== undefined) target = orThrow(shown, role.withExtras(target, options), EXIT.usage);
     uncaughtErrors.onUnexpected = target.threw;
-    ({ conceal } = namingOf(role, input, options, target.written));
+    ({ conceal } = targetNamesOf(role, input, options, target.written));
     const shownTarget = { ...target, name: shown };
     const run = () => work(shownTarget, scratch, conceal);
     /** An asynchronous context slows every promise down, so a target in another process gets none. */
     const runsInThisProcess = typeof input === 'function' || target.threw !== undefined;
     return await (runsInThisProcess ? uncaughtErrors.inside(run) : run());
   } catch (error) {
-    throw concealed(error, conceal);
+    throw errorWithoutSecrets(error, conceal);
   } finally {
     uncaughtErrors.close();
     await target
       ?.end?.()
       .catch((error: unknown) => {
-        if (!(error instanceof CannotStart)) throw concealed(error, conceal);
+        if (!(error instanceof CannotStart)) throw errorWithoutSecrets(error, conceal);
         notice(`${conceal(error.message)}. It may still run: end it by hand.`);
       })
       .finally(scratch.end);
@@ -137,7 +137,7 @@ export async function withTarget<T>(
 }
 
 /** Returns a copy of the error without secrets. It is a copy because the stack, the cause and other fields may quote a secret too. */
-export function concealed(error: unknown, conceal: Conceal): Error {
+export function errorWithoutSecrets(error: unknown, conceal: SecretHider): Error {
   if (error instanceof InputError) {
     const problems = error.problems.map((each) => ({ ...each, reason: conceal.quoted(each.reason) }));
     return new InputError(conceal.quoted(error.source), problems, error.exitCode);
@@ -159,14 +159,14 @@ async function openTarget(
   commands: HttpCommands,
 ): Promise<Parsed<TargetBase>> {
   const file = typeof input === 'string' ? role.file?.of(input) : undefined;
-  if (file !== undefined) return parsed(fileFrom(file.path, file.kind));
+  if (file !== undefined) return parsed(readDocumentOrThrow(file.path, file.kind));
   if (typeof input === 'string') return targetNamed(role, input, commands);
   if (isTarget(input)) return parsed(input);
   if (role.targetOfValue !== undefined) return role.targetOfValue(name, input);
   const adapted = (create: unknown): CreateTarget =>
     role.adaptFactory?.(create as CreateTarget) ?? (create as CreateTarget);
   if (typeof input === 'function') {
-    const target = withServer(inProcessTarget(name, adapted(input), true), commands);
+    const target = withCommandedServer(inProcessTarget(name, adapted(input), true), commands);
     return parsed(withSharedState(target, role.isolates ? 'module:FILE' : 'stdio:COMMAND'));
   }
   /** The object belongs to the caller, so the end of a case does not close it. */
@@ -175,7 +175,9 @@ async function openTarget(
     return { handle: (method, params) => made.handle(method, params) };
   };
   const cannotCrash = 'it is one object that cannot be started again: give a function that makes it';
-  return parsed(withServer({ ...inProcessTarget(name, shared, true), cannotCrash, severalAtOnce: false }, commands));
+  return parsed(
+    withCommandedServer({ ...inProcessTarget(name, shared, true), cannotCrash, severalAtOnce: false }, commands),
+  );
 }
 
 function commandsOf(options: TargetOptions): HttpCommands {

@@ -7,7 +7,7 @@
 import { savedSchedules } from '../../conformance/harness/search/saved.ts';
 import { clearTimeout, setTimeout } from '../../conformance/io/timers.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { conformanceText, type Paint, type RunHeader } from '../../reports/index.ts';
+import { conformanceText, type RunHeader, type TextColours } from '../../reports/index.ts';
 import { digestedFiles } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import { durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
@@ -15,11 +15,23 @@ import { notice } from '../notices.ts';
 import type { OpenRun } from '../store/open-run.ts';
 import { saveSchedule } from '../store/results.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions } from './conformance-plan.ts';
-import { finish, finishPart, type Outcome, openRun, type ReportOptions, type RunOptions } from './outcome.ts';
-import { underWarningRules, type WarningOptions, warningRulesFrom, withWarningRules } from './warning-rules.ts';
+import {
+  finishRunAndReport,
+  finishShard,
+  type Outcome,
+  openRun,
+  type ReportOptions,
+  type RunOptions,
+} from './outcome.ts';
+import {
+  headerWithWarningRules,
+  resultWithWarningRules,
+  type WarningOptions,
+  warningRulesFrom,
+} from './warning-rules.ts';
 
 /** Parses the limits of a run, and refuses the options that no role can obey. */
-export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, sources = [] }: ConformanceOptions) {
+export function parseTestLimits({ callTimeout, jobs, timeout, timeBudget, shard, sources = [] }: ConformanceOptions) {
   if (shard !== undefined && timeBudget !== undefined)
     throw usageError(
       '--shard and --time-budget: parts that end by the clock do not add up to one run; say --runs instead',
@@ -40,13 +52,13 @@ export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, source
  * Opens the record. A run is resumed only if files identify the target, since what another build has passed must not count for this one.
  * `isSame` is a phrase for the notice, such as "X is still the same sink". `file` is the content of the file that describes the test.
  */
-export function openTest(
+export function openRecordOfTest(
   begun: RunHeader,
   options: RunOptions & WarningOptions,
   isSame: string,
   file?: WarningOptions,
 ): OpenRun {
-  const header = withWarningRules(begun, warningRulesFrom(options, file));
+  const header = headerWithWarningRules(begun, warningRulesFrom(options, file));
   const resume = options.resume === true && header.build === 'files';
   if (options.resume === true && !resume)
     notice(`--resume: nothing says that ${isSame}, so it begins anew; --sources can say it`);
@@ -60,7 +72,7 @@ export function openTest(
 }
 
 /** Calls `onStart`, and then `work`. The caller's signal or the timeout aborts `end`, with the reason that is given for what did not run. */
-export async function untilEnded<Result>(
+export async function runUntilSignalOrTimeout<Result>(
   { signal, onStart }: RunOptions,
   seconds: number | undefined,
   work: (end: AbortController) => Promise<Result>,
@@ -89,17 +101,17 @@ export function finishTest(
   { result: judged, schedules = savedSchedules(judged) }: Tested,
   options: ReportOptions & Pick<RunOptions, 'signal'>,
 ): Outcome<ConformanceResult> {
-  const result = underWarningRules(judged, run.header);
+  const result = resultWithWarningRules(judged, run.header);
   const interrupted = options.signal?.aborted === true;
   if (interrupted)
     notice(`interrupted: what is printed covers only the ${result.search ? 'schedules' : 'cases'} that were done`);
   const report = { kind: 'conformance', result, interrupted } as const;
   if (run.isStored) for (const { id, schedule } of schedules) saveSchedule(id, schedule);
   const { search } = result;
-  const text = (paint: Paint, isVerbose: boolean) => conformanceText(result, paint, isVerbose);
-  if (run.header.shard === null) return finish(run, report, text, options);
+  const text = (paint: TextColours, isVerbose: boolean) => conformanceText(result, paint, isVerbose);
+  if (run.header.shard === null) return finishRunAndReport(run, report, text, options);
   const ran = search?.levels.reduce((sum, level) => sum + level.ran, 0);
-  if (ran !== undefined) return finishPart(run, report, `${ran} schedules, against ${result.target}`, options);
+  if (ran !== undefined) return finishShard(run, report, `${ran} schedules, against ${result.target}`, options);
   const random = result.random === null ? '' : `, ${result.random.runs} random schedules`;
-  return finishPart(run, report, `${result.cases.length} cases${random}, against ${result.target}`, options);
+  return finishShard(run, report, `${result.cases.length} cases${random}, against ${result.target}`, options);
 }

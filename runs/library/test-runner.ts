@@ -4,7 +4,13 @@
  * its file with the same title.
  */
 import { relative, resolve, sep } from 'node:path';
-import { nameOfSuite, namesakesInMocha, namesakesInVitest, type SuiteNode, type TaskNode } from './suite-name.ts';
+import {
+  nameOfSuite,
+  type SuiteNode,
+  sameTitledSuitesInMocha,
+  sameTitledSuitesInVitest,
+  type TaskNode,
+} from './suite-name.ts';
 
 /** What every test runner has: `import { describe, it } from 'vitest'`, or from `@jest/globals` or `node:test`. */
 export interface TestRunner {
@@ -15,7 +21,7 @@ export interface TestRunner {
 }
 
 /** Where a suite is, as far as the runner tells. */
-export interface SuitePlace {
+export interface SuiteLocation {
   /** Without it, two suites with the same options would count as one run and its repeat. */
   readonly suiteId?: string | undefined;
   /** The name by which baselines and policies know the suite. See `suite-name.ts`. */
@@ -28,7 +34,7 @@ export interface SuitePlace {
 }
 
 export interface RunningTest {
-  readonly place: SuitePlace;
+  readonly place: SuiteLocation;
   skip(why: string): void;
   note(text: string): void;
 }
@@ -137,12 +143,13 @@ function isFiltered(suiteOfVitest: TaskNode | undefined): boolean {
 }
 
 /** vitest and Mocha may load several files into one process, so there only their own tree of suites shows the namesakes in a file. */
-function placeOf({ task, filePath, test }: Context, registration: Registration, isInGroup: boolean): SuitePlace {
+function placeOf({ task, filePath, test }: Context, registration: Registration, isInGroup: boolean): SuiteLocation {
   const suite = isInGroup ? task?.suite?.suite : task?.suite;
   const { name = '', filepath, projectName } = task?.file ?? {};
   const fileOfJest = testFileOfJest();
   const testFile = filepath ?? filePath ?? test?.file ?? fileOfJest;
-  const namesakes = namesakesInVitest(suite, task?.file) ?? namesakesInMocha(test?.parent) ?? registration.namesakes;
+  const namesakes =
+    sameTitledSuitesInVitest(suite, task?.file) ?? sameTitledSuitesInMocha(test?.parent) ?? registration.namesakes;
   return {
     suiteId: suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${registration.number}`),
     testSuite: nameOfSuite({ project: projectName, file: testFile, title: registration.title, namesakes }),

@@ -32,7 +32,7 @@ export interface Tester<Plan = unknown> {
   readonly failureKind: string;
   readonly planSchema: z.ZodType<Plan>;
   /** Whether it has a use for this option of `finality test`. */
-  obeys(option: string): boolean;
+  acceptsOption(option: string): boolean;
   test(
     target: string,
     options: ConformanceOptions,

@@ -4,13 +4,13 @@
  */
 import type * as z from 'zod';
 import type { Role } from '../../conformance/harness/role.ts';
-import { versionIn } from '../../conformance/harness/runner/case-record.ts';
+import { targetVersionInRecord } from '../../conformance/harness/runner/case-record.ts';
 import { resultOfShards } from '../../conformance/harness/runner/merge-shards.ts';
 import { planSchemaOf } from '../../conformance/harness/runner/plan.ts';
 import { EFFECTS_TESTER, PARTY_TESTER } from '../extras/testers.ts';
 import { badInput } from '../input-error.ts';
 import { DEFAULT_ROLE, ROLES } from '../roles.ts';
-import { roleOfParts } from '../store/migrations/suite-shards.ts';
+import { roleAsInShards } from '../store/migrations/suite-shards.ts';
 import { testRole } from './conformance.ts';
 import type { RoleName } from './target.ts';
 import { ONLY_FOR_EFFECTS, ONLY_FOR_PARTIES, type Tester } from './tester.ts';
@@ -22,16 +22,18 @@ const withContract = (role: Role): Tester<z.infer<ReturnType<typeof planSchemaOf
   get planSchema() {
     return planSchemaOf(role);
   },
-  obeys: (option) => !ONLY_FOR_EFFECTS.test(option) && !ONLY_FOR_PARTIES.test(option),
+  acceptsOption: (option) => !ONLY_FOR_EFFECTS.test(option) && !ONLY_FOR_PARTIES.test(option),
   test: (target, options) => testRole(role.name as RoleName, target, options),
   async merged(plan, journal, parts) {
     /** All shards must have tested the same build. If no file tells two builds apart, the version that the target reports may do so. */
-    const versions = new Set(parts.flatMap(({ units }) => units.flatMap(({ value }) => versionIn(value) ?? [])));
+    const versions = new Set(
+      parts.flatMap(({ units }) => units.flatMap(({ value }) => targetVersionInRecord(value) ?? [])),
+    );
     if (versions.size > 1)
       throw badInput(
         `the parts are of several versions of the ${role.name}: ${[...versions].join(', ')}; run all parts with one of them`,
       );
-    const sum = resultOfShards(roleOfParts(role, plan.suite, parts), plan, journal);
+    const sum = resultOfShards(roleAsInShards(role, plan.suite, parts), plan, journal);
     if ('missing' in sum) throw badInput(`${sum.missing} are in none of the files; nothing was judged`);
     return sum;
   },

@@ -5,7 +5,7 @@
 
 import type { Count } from '../inputs/documents.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
-import { type DraftInput, type ResolvedInputs, refuseIdle } from './given.ts';
+import { type DraftInput, type ResolvedInputs, refuseOptionsWithoutEffect } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { WarningOptions } from './warning-rules.ts';
 
@@ -78,8 +78,12 @@ export type VerifySettings = ResolvedInputs &
   Required<Pick<VerifyOptions, keyof typeof VERIFY_DEFAULTS>>;
 
 /** Refuses the kind-specific options that are not among `own`. `what` names the kind of model in the message. */
-export const refuseAllBut = (options: VerifyOptions, what: string, own: readonly string[]): void =>
-  refuseIdle(options, what, (option) => KIND_SPECIFIC_OPTIONS.includes(option) && !own.includes(option));
+export const refuseVerifyOptionsExcept = (options: VerifyOptions, what: string, own: readonly string[]): void =>
+  refuseOptionsWithoutEffect(
+    options,
+    what,
+    (option) => KIND_SPECIFIC_OPTIONS.includes(option) && !own.includes(option),
+  );
 
 /** The default limit is low, because a state of the liveness graph costs some kilobytes: it holds every step with its observations. */
 const USUAL_GRAPH_STATES = 400_000;

@@ -10,19 +10,19 @@ import { verificationText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
 import type { Progress } from '../../sims/model-checker/slices.ts';
 import { integerFrom } from '../inputs/documents.ts';
-import { refuseIdleEdits } from '../inputs/drafts/file-details.ts';
+import { refuseEditsWithoutEffect } from '../inputs/drafts/file-details.ts';
 import { modelKindOf } from '../kinds/index.ts';
 import type { PreparedVerification, Verifier } from '../kinds/searches.ts';
 import { notice } from '../notices.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
 import { type Input, type ResolvedInputs, resolveInputs } from './given.ts';
-import { beginWithOptions } from './option-names.ts';
-import { finish, type Outcome, openRun } from './outcome.ts';
+import { removeOldOutputsAndCheckOptions } from './option-names.ts';
+import { finishRunAndReport, type Outcome, openRun } from './outcome.ts';
 import { remarksOfUnrequired } from './unrequired-violations.ts';
 import { VERIFY_DEFAULTS, type VerifyOptions, type VerifySettings } from './verify-options.ts';
-import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
-import { underControl } from './work.ts';
+import { headerWithWarningRules, resultWithWarningRules, warningRulesFrom } from './warning-rules.ts';
+import { runWithProgressAndAbort } from './work.ts';
 
 export interface Verification extends Outcome<VerificationResult> {
   /** The shortest schedule of each violation: `check` takes its lines. */
@@ -53,11 +53,11 @@ async function prepareSearch(
 export async function verificationOf(input: Input, options: VerifyOptions): Promise<VerificationResult> {
   const asked = resolveInputs(input, options);
   const search = await prepareSearch(await verifierFor(asked, options), asked, options);
-  return (await underControl(search.verify, progressText, options)).value.result;
+  return (await runWithProgressAndAbort(search.verify, progressText, options)).value.result;
 }
 
 export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
-  beginWithOptions('verify', options);
+  removeOldOutputsAndCheckOptions('verify', options);
   const asked = resolveInputs(input, options);
   const search = await verifierFor(asked, options);
   refuseOverwriting(asked.file, options);
@@ -74,13 +74,13 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
     file,
     reported,
   } = await prepareSearch(search, asked, options);
-  refuseIdleEdits(file);
-  const header = withWarningRules(
+  refuseEditsWithoutEffect(file);
+  const header = headerWithWarningRules(
     { ...headerOf('verification', asked.files, plan), test },
     warningRulesFrom(options, file),
   );
   const run = openRun(header, options);
-  const { value: found, seconds } = await underControl(verifyModel, progressText, options);
+  const { value: found, seconds } = await runWithProgressAndAbort(verifyModel, progressText, options);
   notice(`${found.result.states} states in ${seconds.toFixed(1)} s`);
   const value = reported?.(found) ?? found;
   const { interrupted, traces, files: failures } = value;
@@ -95,12 +95,12 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
     ...(unchecked && { unchecked }),
     ...remarksField(remarks),
   };
-  const result = underWarningRules(searched, header);
+  const result = resultWithWarningRules(searched, header);
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
   const report = { kind: 'verification', result, interrupted } as const;
   return {
-    ...finish(run, report, (paint, isVerbose) => verificationText(result, paint, isVerbose), options),
+    ...finishRunAndReport(run, report, (paint, isVerbose) => verificationText(result, paint, isVerbose), options),
     traces,
     failures,
   };

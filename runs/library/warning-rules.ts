@@ -4,7 +4,7 @@
  * A warning's id may have a subject after its name, and `nameInId` returns the name alone. `REMARKS` lists the names of all warnings and notes.
  */
 import * as z from 'zod';
-import { nearestText } from '../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../model/nearest-name.ts';
 import {
   canBeAccepted,
   isIdOfWarning,
@@ -48,7 +48,7 @@ function warningIds(ids: readonly string[] = []): readonly string[] {
     );
   if (unknown === undefined) return ids.filter(isIdOfWarning);
   throw usageError(
-    `the accepted warning "${unknown}" does not exist (${nearestText(unknown, Object.keys(REMARKS))})`,
+    `the accepted warning "${unknown}" does not exist (${nearestNameAdvice(unknown, Object.keys(REMARKS))})`,
     'A report shows the id of each warning in square brackets.',
   );
 }
@@ -56,13 +56,13 @@ function warningIds(ids: readonly string[] = []): readonly string[] {
 const planSchema = z.looseObject({ warningRules: warningRulesSchema.optional() });
 
 /** Puts the rules into the plan of a run, where a policy of the CI gate finds them, and so does a merge of shards. */
-export const withWarningRules = (header: RunHeader, warningRules: WarningRules): RunHeader => ({
+export const headerWithWarningRules = (header: RunHeader, warningRules: WarningRules): RunHeader => ({
   ...header,
   plan: { ...planSchema.parse(header.plan), warningRules },
 });
 
 /** Copies the rules from the plan into the result, from which the checks and the exit code follow. */
-export function underWarningRules<Result extends object>(result: Result, { plan }: RunHeader): Result {
+export function resultWithWarningRules<Result extends object>(result: Result, { plan }: RunHeader): Result {
   const warningRules = planSchema.safeParse(plan).data?.warningRules;
   return warningRules === undefined ? result : { ...result, warningRules };
 }

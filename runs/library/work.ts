@@ -6,11 +6,11 @@
 import { availableParallelism } from 'node:os';
 import type { Progress as SliceProgress } from '../../sims/model-checker/slices.ts';
 import type { Progress } from '../../sims/run/campaign/run-blocks.ts';
-import type { WorkControl as JudgeControl } from '../authors/judge/plan.ts';
+import type { StopAndProgressCallbacks as JudgeControl } from '../authors/judge/plan.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { workerPool } from '../workers/worker-pool.ts';
-import type { Control } from './outcome.ts';
+import type { AbortAndProgressOptions } from './outcome.ts';
 
 export interface WorkerOptions {
   /** Threads; absent: one per processor, at most 8, and only one for a small campaign. */
@@ -34,9 +34,9 @@ function stopwatch(): () => number {
 }
 
 /** `workers`: a number of threads, or a pool, which is closed in the end. */
-export async function onWorkers<T>(
+export async function withWorkerPool<T>(
   workers: number | JobRunner,
-  { signal, onStart, onProgress: show = () => {} }: Control,
+  { signal, onStart, onProgress: show = () => {} }: AbortAndProgressOptions,
   work: (running: Running) => Promise<T>,
 ): Promise<T> {
   onStart?.();
@@ -56,10 +56,10 @@ export async function onWorkers<T>(
 }
 
 /** The event loop runs between two slices. The generator is sent `true` once the signal is aborted. */
-export async function inSlices<Slice, Result>(
+export async function runGeneratorWithProgress<Slice, Result>(
   slices: Generator<Slice, Result, boolean | undefined>,
   format: (slice: Slice, seconds: number) => string,
-  { signal, onStart, onProgress }: Control,
+  { signal, onStart, onProgress }: AbortAndProgressOptions,
 ): Promise<{ readonly value: Result; readonly seconds: number }> {
   onStart?.();
   const seconds = stopwatch();
@@ -71,10 +71,10 @@ export async function inSlices<Slice, Result>(
 }
 
 /** Gives a search or a proof the callbacks by which it reports its progress, pauses between two slices, and learns that it should stop. */
-export async function underControl<Result>(
+export async function runWithProgressAndAbort<Result>(
   work: (control: JudgeControl) => Promise<Result>,
   format: (slice: SliceProgress, seconds: number) => string,
-  { signal, onStart, onProgress }: Control,
+  { signal, onStart, onProgress }: AbortAndProgressOptions,
 ): Promise<{ readonly value: Result; readonly seconds: number }> {
   onStart?.();
   const seconds = stopwatch();

@@ -4,7 +4,7 @@
  */
 import type { ReviewEvidence } from '../../properties/results/findings.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
-import { packaged, STRICT_EXAMPLE } from '../inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../inputs/examples.ts';
 import { verificationOf } from '../library/verify.ts';
 import type { VerifyOptions } from '../library/verify-options.ts';
 
@@ -40,11 +40,11 @@ const draftFileOf = ({ options: { draft } }: ReviewSearch): string | undefined =
 
 /** Only the search's own property is read, so closure is judged only where that is asked for. */
 function resultOf(search: ReviewSearch): Promise<VerificationResult> {
-  const file = search.file === undefined ? STRICT_EXAMPLE : packaged(search.file);
+  const file = search.file === undefined ? STRICT_EXAMPLE_PATH : pathInPackage(search.file);
   const draftFile = draftFileOf(search);
   return verificationOf(file, {
     ...optionsOf(search),
-    ...(draftFile && { draft: packaged(draftFile) }),
+    ...(draftFile && { draft: pathInPackage(draftFile) }),
     closure: search.options.liveness === true,
   });
 }

@@ -7,29 +7,29 @@
  */
 import { hostname } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
-import type { GivenRun, NamedRecord, Since } from '../../reports/index.ts';
-import type { Code } from '../../reports/run/identity.ts';
+import type { ChangesSinceRun, InspectedRun, RecordWithPath } from '../../reports/index.ts';
+import type { RepositoryState } from '../../reports/run/identity.ts';
 import { comparedPaths, fileChangesSince as compareNamedFiles } from '../fingerprints/asked-files.ts';
 import { isOfAnotherOwner, unfetchedSubmodules } from '../fingerprints/git-obstacles.ts';
 import { isTracked, repositoryRoot } from '../fingerprints/repository.ts';
-import { isBelow } from '../fingerprints/target-files.ts';
-import { changesBetween, codeAt, digestOfFiles, untrackedAmong } from '../fingerprints/work-tree.ts';
+import { isRelativePathInside } from '../fingerprints/target-files.ts';
+import { changesBetween, digestOfFiles, repositoryStateAt, untrackedAmong } from '../fingerprints/work-tree.ts';
 import { envelopeOf } from './run-file.ts';
-import { runsKept } from './run-folders.ts';
+import { storedRecordPaths } from './run-folders.ts';
 
 type Changes = Pick<
-  GivenRun,
+  InspectedRun,
   'changed' | 'absent' | 'repository' | 'isRefusedByGit' | 'unfetchedSubmodule' | 'otherRelease'
 >;
 
 const wasMadeHere = (path: string): boolean =>
-  runsKept().some((kept) => resolve(kept) === resolve(path)) && envelopeOf(path)?.host === hostname();
+  storedRecordPaths().some((kept) => resolve(kept) === resolve(path)) && envelopeOf(path)?.host === hostname();
 
 export class CodeComparison {
   /** The root of the repository in which the gate runs. */
   private readonly root = repositoryRoot();
   /** By the root of a repository, so that git looks at each only once. */
-  private readonly presentCode = new Map<string, Code | undefined>();
+  private readonly presentCode = new Map<string, RepositoryState | undefined>();
 
   /**
    * A file that the record names and that is missing now is only `absent`: it may be a build that another machine has,
@@ -38,7 +38,7 @@ export class CodeComparison {
    * - Git shows the file as changed since the run, and the run was made here or had the file as it was committed. An example
    *   is a source file that a later commit deletes. A file that was uncommitted on another machine has never been here.
    */
-  changesSince(run: NamedRecord): Changes {
+  changesSince(run: RecordWithPath): Changes {
     const { path, record } = run;
     const { job, code, folder = '' } = record.header;
     const { changed: changedNamed, absent, otherRelease } = compareNamedFiles(path, record);
@@ -78,13 +78,13 @@ export class CodeComparison {
    * - `namesTrackedFile` says whether git tracks any file of the tested program, so that the state of the repository identifies it.
    * - `digestOfChanged` is a digest of what the files in `changed` held during the run.
    */
-  private inRepository({ path, record }: NamedRecord): Since['repository'] {
+  private inRepository({ path, record }: RecordWithPath): ChangesSinceRun['repository'] {
     const { header } = record;
     /** A record below the gate's folder may be of a submodule. One from elsewhere must be of the gate's own code. */
     const rootAroundRecord = repositoryRoot(dirname(resolve(path)));
-    const root = isBelow(relative('', path)) ? rootAroundRecord : (repositoryRoot() ?? rootAroundRecord);
+    const root = isRelativePathInside(relative('', path)) ? rootAroundRecord : (repositoryRoot() ?? rootAroundRecord);
     if (root === undefined || header.code === undefined) return undefined;
-    if (!this.presentCode.has(root)) this.presentCode.set(root, codeAt(root));
+    if (!this.presentCode.has(root)) this.presentCode.set(root, repositoryStateAt(root));
     const now = this.presentCode.get(root);
     if (now === undefined) return undefined;
     const named = header.program ?? header.files.map((file) => file.path);

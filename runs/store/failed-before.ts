@@ -4,10 +4,10 @@ import type { Role } from '../../conformance/harness/role.ts';
 import { isObject } from '../../conformance/io/values.ts';
 import { usageError } from '../input-error.ts';
 import { readRun } from './run-file.ts';
-import { runsKept } from './run-folders.ts';
+import { storedRecordPaths } from './run-folders.ts';
 
 export function failedBefore(role: Role, target: string): readonly string[] {
-  for (const path of runsKept().toReversed()) {
+  for (const path of storedRecordPaths().toReversed()) {
     const read = readRun(path);
     if (!read.ok || read.value.header.kind !== 'conformance' || read.value.end === null) continue;
     const { header, checks } = read.value;

@@ -3,14 +3,14 @@
  * failure. Files are recognised by their content, and any that is no valid baseline is skipped.
  */
 import { join } from 'node:path';
-import { attempt } from '../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../conformance/io/launch/tree.ts';
 import { type Baseline, baselineSchema } from '../../reports/index.ts';
-import { namesIn } from '../files.ts';
-import { isOurs } from '../fingerprints/own-files.ts';
+import { entriesOfFolder } from '../files.ts';
+import { isFileOfThisTool } from '../fingerprints/own-files.ts';
 import { jsonFrom } from '../inputs/documents.ts';
 
 export const baselinesIn = (folder: string): readonly Baseline[] =>
-  namesIn(folder)
+  entriesOfFolder(folder)
     .map((name) => join(folder, name))
-    .filter((path) => isOurs(path))
-    .flatMap((path) => attempt(() => jsonFrom(path, baselineSchema)) ?? []);
+    .filter((path) => isFileOfThisTool(path))
+    .flatMap((path) => undefinedIfThrows(() => jsonFrom(path, baselineSchema)) ?? []);

@@ -19,11 +19,11 @@ import {
   type Check,
   EMPTY_BASELINE,
   headerLine,
-  oneLine,
   policySchema,
   type RunHeader,
   type RunRecord,
   runLines,
+  sanitizedLine,
 } from '../../reports/index.ts';
 import type { PolicyEntry } from '../../reports/policy/policy.ts';
 import {
@@ -35,8 +35,8 @@ import { InputError } from '../input-error.ts';
 import { jsonFrom } from '../inputs/documents.ts';
 import { baselinesIn } from './folder-baselines.ts';
 import { type GateFiles, gateFiles } from './job.ts';
-import { nameOf } from './new-record.ts';
-import { isInAction, leaveVerdict } from './verdicts.ts';
+import { recordNameOf } from './new-record.ts';
+import { copyRecordForAction, isInGitHubAction } from './verdicts.ts';
 
 /** A run whose record is on disk. */
 export interface WrittenRun {
@@ -45,11 +45,11 @@ export interface WrittenRun {
   readonly record: RunRecord | undefined;
 }
 
-export type Ruling =
+export type GateEffectOnExitCode =
   | { readonly kind: 'keeps its verdict' | 'accepted by the baseline' | 'left to the gate' }
   | { readonly kind: 'refused'; readonly why: string; readonly isUnreadable?: true };
 
-export const KEEPS_ITS_VERDICT: Ruling = { kind: 'keeps its verdict' };
+export const NO_GATE_EFFECT: GateEffectOnExitCode = { kind: 'keeps its verdict' };
 
 export class Gating {
   private readonly id = randomUUID().slice(0, 8);
@@ -60,9 +60,9 @@ export class Gating {
    * Returns the ruling, and deposits the record if the ruling needs that. `failedTest` has the checks of one failed
    * test of a suite. Without it, the ruling is about the whole run, which has ended.
    */
-  rule(run: WrittenRun, failedTest?: readonly Check[]): Ruling {
+  rule(run: WrittenRun, failedTest?: readonly Check[]): GateEffectOnExitCode {
     const files = gateFiles();
-    if (files === undefined) return KEEPS_ITS_VERDICT;
+    if (files === undefined) return NO_GATE_EFFECT;
     const hasFailed = failedTest !== undefined || run.record?.end?.exitCode !== 0;
     return this.ruleByTerms(files, run, hasFailed, failedTest);
   }
@@ -75,15 +75,20 @@ export class Gating {
   }
 
   /** The *terms* are the policy and the baseline, and an *objection* is a reason why they refuse the run. */
-  private ruleByTerms(files: GateFiles, run: WrittenRun, hasFailed: boolean, failedTest?: readonly Check[]): Ruling {
+  private ruleByTerms(
+    files: GateFiles,
+    run: WrittenRun,
+    hasFailed: boolean,
+    failedTest?: readonly Check[],
+  ): GateEffectOnExitCode {
     const terms = termsFrom(files);
     if (terms instanceof InputError) {
       /** A later command of the job may still write the file, so a pass stays a pass. */
-      if (!hasFailed) return KEEPS_ITS_VERDICT;
+      if (!hasFailed) return NO_GATE_EFFECT;
       this.deposit(run);
       return {
         kind: 'refused',
-        why: `The policy or the baseline cannot be read: ${oneLine(terms.message)}`,
+        why: `The policy or the baseline cannot be read: ${sanitizedLine(terms.message)}`,
         isUnreadable: true,
       };
     }
@@ -92,24 +97,24 @@ export class Gating {
         ? objectionsToRun(run.record, given)
         : objectionsToChecks(run.header, failedTest ?? [], given);
     const [objection] = objectionsUnder(terms);
-    if (objection === undefined) return hasFailed ? { kind: 'accepted by the baseline' } : KEEPS_ITS_VERDICT;
+    if (objection === undefined) return hasFailed ? { kind: 'accepted by the baseline' } : NO_GATE_EFFECT;
     // In a monorepo, the policy may lie at the root while the test runs in `shop/`, whose own baseline accepts the failure. A later
     // command in the Action may run a gate with that baseline. The deposited record fails the Action unless such a gate accepts it.
     const mayHaveOwnGate =
-      isInAction() &&
+      isInGitHubAction() &&
       !isInWorkingFolder(files.policy) &&
       baselinesIn('.').some((baseline) => objectionsUnder({ ...terms, baseline }).length === 0);
     const isDeposited = this.deposit(run);
     if (isDeposited && mayHaveOwnGate) return { kind: 'left to the gate' };
-    return { kind: 'refused', why: `The CI gate will refuse this run: ${oneLine(objection)}` };
+    return { kind: 'refused', why: `The CI gate will refuse this run: ${sanitizedLine(objection)}` };
   }
 
   /** Puts the record where the Action will find it, and returns whether that has worked. */
   private deposit({ header, record }: WrittenRun): boolean {
     this.needsDeposit = true;
-    const name = `${nameOf(header)}.${this.id}`;
+    const name = `${recordNameOf(header)}.${this.id}`;
     const text = `${(record === undefined ? [headerLine(header)] : runLines(record)).join('\n')}\n`;
-    return leaveVerdict(name, text);
+    return copyRecordForAction(name, text);
   }
 }
 

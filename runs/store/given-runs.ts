@@ -4,34 +4,40 @@
  */
 
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { type Decision, type GivenRun, isSameJob, type NamedRecord, testsSameSubject } from '../../reports/index.ts';
-import { otherFilesOf } from '../fingerprints/asked-files.ts';
+import {
+  type Decision,
+  type InspectedRun,
+  isSameJob,
+  type RecordWithPath,
+  testsSameSubject,
+} from '../../reports/index.ts';
+import { filesDifferingForPolicy } from '../fingerprints/asked-files.ts';
 import { VERSION } from '../version.ts';
 import { CodeComparison } from './code-comparison.ts';
 import { currentJob } from './job.ts';
 import { readRun } from './run-file.ts';
-import { RUNS, runsKept } from './run-folders.ts';
-import { removeVerdicts } from './verdicts.ts';
+import { RUNS_FOLDER, storedRecordPaths } from './run-folders.ts';
+import { removeCopiesForAction } from './verdicts.ts';
 
 export class GivenRuns {
   readonly job = currentJob();
   /** The runs that the command line names. */
-  readonly named: readonly GivenRun[];
+  readonly named: readonly InspectedRun[];
   private readonly code = new CodeComparison();
   private readonly policyFolder: string;
 
-  constructor(records: readonly NamedRecord[], policy: string) {
+  constructor(records: readonly RecordWithPath[], policy: string) {
     this.policyFolder = dirname(policy);
     this.named = records.map((run) => this.describe(run));
   }
 
-  all(): readonly GivenRun[] {
+  all(): readonly InspectedRun[] {
     return [...this.named, ...this.unnamedInStore()];
   }
 
   /** Call this with the gate's decision. A yes removes the copies of these records by which the GitHub Action would fail. */
   settle({ answer }: Decision): void {
-    if (answer === 'yes') removeVerdicts(this.named);
+    if (answer === 'yes') removeCopiesForAction(this.named);
   }
 
   /**
@@ -41,9 +47,9 @@ export class GivenRuns {
    * - The placeholder of a command that never opened its run.
    * - Any record in a fallback folder, which a gate that is given `.finality/runs` would miss.
    */
-  private unnamedInStore(): readonly GivenRun[] {
+  private unnamedInStore(): readonly InspectedRun[] {
     const namedPaths = new Set(this.named.map(({ path }) => resolve(path)));
-    return runsKept().flatMap((path) => {
+    return storedRecordPaths().flatMap((path) => {
       const read = namedPaths.has(resolve(path)) ? undefined : readRun(path);
       if (read?.ok !== true) return [];
       const record = read.value;
@@ -53,13 +59,13 @@ export class GivenRuns {
       const contradicts =
         record.end?.conclusion !== 'held' && this.named.some((run) => testsSameSubject(record, run.record));
       const isPlaceholder = record.header.kind === 'command';
-      const isInFallbackFolder = !path.startsWith(RUNS);
+      const isInFallbackFolder = !path.startsWith(RUNS_FOLDER);
       return contradicts || isPlaceholder || isInFallbackFolder ? [this.describe({ path, record })] : [];
     });
   }
 
   /** Adds what the gate must know about a record and cannot find out itself, since the gate is pure. */
-  private describe(run: NamedRecord): GivenRun {
+  private describe(run: RecordWithPath): InspectedRun {
     const { path, record } = run;
     const { job, isGated = false } = record.header;
     return {
@@ -67,7 +73,7 @@ export class GivenRuns {
       record,
       ...this.code.changesSince(run),
       gateRelease: VERSION,
-      otherFiles: otherFilesOf(record, this.policyFolder),
+      otherFiles: filesDifferingForPolicy(record, this.policyFolder),
       // The test has run in this job, and knew that a gate follows.
       isLeftToGate: isGated && isSameJob(job, this.job),
     };

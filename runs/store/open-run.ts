@@ -16,35 +16,40 @@ import { wallTime } from '../../conformance/io/clock.ts';
 import { checksOf } from '../../reports/checks.ts';
 import {
   type Build,
-  Chain,
   type Check,
   envelopeJson,
   headerLine,
   INTERRUPTED_LINE,
   type Report,
-  type RunEnvelope,
   type RunHeader,
   type RunRecord,
+  type RunTimings,
   type RunUnit,
   recordOf,
   runLines,
+  UnitDigestChain,
   unitLine,
 } from '../../reports/index.ts';
 import { isWarningCheck } from '../../reports/remarks.ts';
 import { factsOfReport } from '../../reports/run/about.ts';
 import type { WorkJournal } from '../../sims/run/campaign/journal.ts';
-import { systemReason, writeWhole } from '../files.ts';
-import { isAsItWas } from '../fingerprints/asked-files.ts';
-import { codeAt } from '../fingerprints/work-tree.ts';
+import { fileErrorText, writeAtomically } from '../files.ts';
+import { hasUnchangedDigest } from '../fingerprints/asked-files.ts';
+import { repositoryStateAt } from '../fingerprints/work-tree.ts';
 import { badInput } from '../input-error.ts';
-import { isStoppedByHand } from '../interrupt.ts';
-import { Gating, KEEPS_ITS_VERDICT, type Ruling, type WrittenRun } from './gating.ts';
+import { wasInterruptedByCtrlC } from '../interrupt.ts';
+import { type GateEffectOnExitCode, Gating, NO_GATE_EFFECT, type WrittenRun } from './gating.ts';
 import { isGated } from './job.ts';
-import { fileCompleteRecord, removeInterruptedShortRuns, removeNeverBegun, removeRefused } from './other-records.ts';
+import {
+  removeInterruptedShortRuns,
+  removePlaceholders,
+  removeRunsThatLackedProgram,
+  renameCompleteRecord,
+} from './other-records.ts';
 import { RecordFile } from './record-file.ts';
 import { type KilledRun, prepareResume } from './resume.ts';
 import { envelopePath } from './run-folders.ts';
-import { handOverPlaceholder, setRuling } from './started-command.ts';
+import { handOverPlaceholder, setGateEffect } from './started-command.ts';
 
 export interface RunPlace {
   /** Where the record goes; absent: under `.finality/runs`, named after what was asked. */
@@ -71,7 +76,7 @@ export class OpenRun implements WorkJournal {
   /** By key: the units that were done before this run began. A shard adds its own, since its record must list them. */
   private readonly units: Map<string, unknown>;
   /** Gives each line a digest that covers the lines before it. */
-  private readonly chain: Chain;
+  private readonly chain: UnitDigestChain;
   /** The complete record, once it is on disk. */
   private complete: RunRecord | undefined;
   private readonly gating = new Gating();
@@ -79,13 +84,13 @@ export class OpenRun implements WorkJournal {
   /** `mergedUnits`: the work of shards that this run only merges. The header then keeps the state of their code. */
   constructor(given: RunHeader, { events, resume = false, store = true }: RunPlace, mergedUnits?: readonly RunUnit[]) {
     const hasRecord = store || events !== undefined;
-    const code = hasRecord && mergedUnits === undefined ? codeAt() : given.code;
+    const code = hasRecord && mergedUnits === undefined ? repositoryStateAt() : given.code;
     this.header = { ...given, code, isGated: isGated() || undefined };
     this.isStored = store;
     this.file = new RecordFile(events);
     const killed = resume ? prepareResume(this.header, events) : undefined;
     this.units = new Map((killed?.units ?? mergedUnits ?? []).map(({ key, value }) => [key, value]));
-    this.chain = new Chain(headerLine(killed?.header ?? this.header));
+    this.chain = new UnitDigestChain(headerLine(killed?.header ?? this.header));
     /** A device or pipe cannot be rewritten, so it gets only the complete record, at the end. */
     const appendsLines = events === undefined ? store : !isDeviceOrPipe(events);
     if (appendsLines) this.openFile(killed);
@@ -102,12 +107,12 @@ export class OpenRun implements WorkJournal {
           ...killed.units.map((unit) => unitLine(unit, this.chain)),
         ]);
     } catch (error) {
-      const reason = `cannot write ${chosenPath ?? 'below .finality'}: ${systemReason(error)}`;
+      const reason = `cannot write ${chosenPath ?? 'below .finality'}: ${fileErrorText(error)}`;
       /** The user needs a file that they have chosen, and should not learn of its absence after hours. */
       if (file.isChosen) throw badInput(`the record of this run is not kept: ${reason}`);
       file.fail(reason);
     }
-    removeRefused(handOverPlaceholder());
+    removePlaceholders(handOverPlaceholder());
   }
 
   /** Where the record is, or empty if it has no file. It may get another name at its end. */
@@ -126,9 +131,9 @@ export class OpenRun implements WorkJournal {
   }
 
   /** What a CI gate that follows means for the exit code. A suite in a test runner asks about each `failedTest`. */
-  ruling(failedTest?: readonly Check[]): Ruling {
+  ruling(failedTest?: readonly Check[]): GateEffectOnExitCode {
     const hasResult = failedTest !== undefined || this.complete !== undefined;
-    return this.isWritten && hasResult ? this.gating.rule(this.written, failedTest) : KEEPS_ITS_VERDICT;
+    return this.isWritten && hasResult ? this.gating.rule(this.written, failedTest) : NO_GATE_EFFECT;
   }
 
   private get written(): WrittenRun {
@@ -139,7 +144,7 @@ export class OpenRun implements WorkJournal {
    * Marks the record as interrupted and stops appending, for a run that cannot know whether it will reach `end`. If it
    * does not, the record counts as missing, and a later complete run removes it.
    */
-  mayBeCutShort(): void {
+  markInterruptedUntilEnd(): void {
     this.file.append(() => INTERRUPTED_LINE);
     this.close();
   }
@@ -168,7 +173,7 @@ export class OpenRun implements WorkJournal {
   end(report: Report & { readonly interrupted?: boolean }, exitCode: number, plan = this.header.plan): RunRecord {
     const record = recordOf({ ...this.header, plan, build: this.buildNow() }, report, exitCode);
     if (report.interrupted === true) {
-      if (isStoppedByHand()) this.file.append(() => INTERRUPTED_LINE);
+      if (wasInterruptedByCtrlC()) this.file.append(() => INTERRUPTED_LINE);
       this.close();
     } else this.writeComplete(record);
     return record;
@@ -177,7 +182,7 @@ export class OpenRun implements WorkJournal {
   /**
    * Ends a shard. Its record has all its units, for the merge, and the checks that count against the whole run already.
    */
-  endPart(report: Report, exitCode: number): readonly Check[] {
+  endShard(report: Report, exitCode: number): readonly Check[] {
     const units = [...this.units].map(([key, value]) => ({ key, value }));
     const record = recordOf({ ...this.header, build: this.buildNow() }, report, exitCode);
     const checks = record.checks.filter(
@@ -195,7 +200,7 @@ export class OpenRun implements WorkJournal {
   /** What the record is evidence for. If a file has changed during the run, that is neither the old nor the new build. */
   private buildNow(): Build {
     const { files, build } = this.header;
-    return files.every(isAsItWas) ? build : 'changed';
+    return files.every(hasUnchangedDigest) ? build : 'changed';
   }
 
   /** Older records are removed only once this one is on disk. The gate and the envelope get the file's final name. */
@@ -206,24 +211,24 @@ export class OpenRun implements WorkJournal {
     const text = `${runLines(record).join('\n')}\n`;
     if (!file.replace(text)) return;
     this.complete = record;
-    setRuling(() => this.ruling());
+    setGateEffect(() => this.ruling());
     if (this.isStored) {
-      removeNeverBegun(record);
+      removeRunsThatLackedProgram(record);
       removeInterruptedShortRuns(record);
     }
     const isRegularFile = lstatSync(file.path).isFile();
     if (!isRegularFile) return;
-    if (!file.isChosen) file.path = fileCompleteRecord(file.path, this.header, text);
+    if (!file.isChosen) file.path = renameCompleteRecord(file.path, this.header, text);
     this.gating.ended(this.written);
-    writeWhole(envelopePath(file.path), envelopeJson(this.envelope));
+    writeAtomically(envelopePath(file.path), envelopeJson(this.envelope));
   }
 
   /** Notes for the envelope how long one case has taken, in real ms. */
-  took(name: string, ms: number): void {
+  noteCaseDuration(name: string, ms: number): void {
     this.durations[name] = Math.round(ms);
   }
 
-  get envelope(): RunEnvelope {
+  get envelope(): RunTimings {
     const { startedAt, durations } = this;
     const known = Object.keys(durations).length === 0 ? {} : { durations };
     return { startedAt, endedAt: wallTime(), host: hostname(), runtime: process.version, ...known };

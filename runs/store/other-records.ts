@@ -16,21 +16,21 @@ import { hash } from 'node:crypto';
 import { closeSync, existsSync, lstatSync, readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isObject } from '../../conformance/io/values.ts';
-import { INTERRUPTED_LINE, type Named, type RunHeader, RunReader, type RunRecord } from '../../reports/index.ts';
+import { INTERRUPTED_LINE, type RunFact, type RunHeader, RunReader, type RunRecord } from '../../reports/index.ts';
 import { isOfSameSuite } from '../../reports/policy/policy.ts';
 import { hasAllCases, isShortRun } from '../../reports/run/short-run.ts';
 import { readBytes } from '../files.ts';
-import { neverBegan } from '../fingerprints/absent-program.ts';
+import { lackedItsProgram } from '../fingerprints/absent-program.ts';
 import { notice } from '../notices.ts';
-import { nameOf, newRecord } from './new-record.ts';
+import { newRecord, recordNameOf } from './new-record.ts';
 import { readRun } from './run-file.ts';
-import { EVENTS, remove, runName, runsKept } from './run-folders.ts';
+import { RECORD_EXTENSION, removeRecordWithEnvelope, runName, storedRecordPaths } from './run-folders.ts';
 
 /**
  * Call it before `--events` overwrites `path`. If the record there has failed, or was killed after some work, it is
  * copied into the store, where the gate finds it.
  */
-export function keepDisplaced(path: string): void {
+export function saveRecordBeforeOverwrite(path: string): void {
   const read = existsSync(path) && lstatSync(path).isFile() ? readRun(path) : undefined;
   if (read?.ok !== true) return;
   const { header, units, end } = read.value;
@@ -38,16 +38,16 @@ export function keepDisplaced(path: string): void {
   /** The record may have been saved as UTF-16 or gzip. */
   const bytes = readFileSync(path);
   if (isHarmless || recordsOfSamePlan(header).some((other) => readFileSync(other).equals(bytes))) return;
-  const kept = newRecord(nameOf(header), bytes);
+  const kept = newRecord(recordNameOf(header), bytes);
   closeSync(kept.descriptor);
   const place = end === null ? kept.path : renameByContent(kept.path, header, bytes);
   notice(`${path} held a run that ${end === null ? 'was killed' : 'did not hold'}; it is kept as ${place}`);
 }
 
 /** Gives a complete record its final name, and returns its path. It removes the interrupted runs of the same plan. */
-export function fileCompleteRecord(path: string, header: RunHeader, text: string): string {
+export function renameCompleteRecord(path: string, header: RunHeader, text: string): string {
   const others = recordsOfSamePlan(header).filter((other) => other !== path && dirname(other) === dirname(path));
-  for (const other of others.filter(wasInterrupted)) remove(other);
+  for (const other of others.filter(wasInterrupted)) removeRecordWithEnvelope(other);
   return renameByContent(path, header, text);
 }
 
@@ -57,35 +57,38 @@ export function fileCompleteRecord(path: string, header: RunHeader, text: string
  */
 function renameByContent(path: string, header: RunHeader, text: string | Uint8Array): string {
   const content = hash('sha256', text).slice(0, 10);
-  const named = join(dirname(path), `${nameOf(header)}.${content}${EVENTS}`);
+  const named = join(dirname(path), `${recordNameOf(header)}.${content}${RECORD_EXTENSION}`);
   renameSync(path, named);
   return named;
 }
 
 /** Removes the placeholders of this command: its own, and those of earlier attempts. `about` identifies the command. */
-export function removeRefused(about: readonly Named[] | undefined): void {
+export function removePlaceholders(about: readonly RunFact[] | undefined): void {
   if (about === undefined) return;
-  for (const path of runsKept().filter((each) => runName(each).startsWith('command-'))) {
+  for (const path of storedRecordPaths().filter((each) => runName(each).startsWith('command-'))) {
     const read = readRun(path);
-    if (read.ok && JSON.stringify(read.value.about) === JSON.stringify(about)) remove(path);
+    if (read.ok && JSON.stringify(read.value.about) === JSON.stringify(about)) removeRecordWithEnvelope(path);
   }
 }
 
 /** Removes the records of the same suite that never began because the target's program was missing. */
-export function removeNeverBegun(record: RunRecord): void {
-  if (record.header.kind !== 'conformance' || record.end?.conclusion === 'part' || neverBegan(record)) return;
-  for (const path of runsKept().filter((each) => runName(each).startsWith('conformance-'))) {
+export function removeRunsThatLackedProgram(record: RunRecord): void {
+  if (record.header.kind !== 'conformance' || record.end?.conclusion === 'part' || lackedItsProgram(record)) return;
+  for (const path of storedRecordPaths().filter((each) => runName(each).startsWith('conformance-'))) {
     const read = readRun(path);
-    if (read.ok && neverBegan(read.value) && suiteOf(read.value) === suiteOf(record)) remove(path);
+    if (read.ok && lackedItsProgram(read.value) && suiteOf(read.value) === suiteOf(record))
+      removeRecordWithEnvelope(path);
   }
 }
 
 /** Removes the interrupted runs of a few cases of the same suite, if `record` has all cases. */
 export function removeInterruptedShortRuns(record: RunRecord): void {
   if (!hasAllCases(record) || record.end?.conclusion === 'part') return;
-  for (const path of runsKept().filter((each) => runName(each).startsWith('conformance-') && wasInterrupted(each))) {
+  for (const path of storedRecordPaths().filter(
+    (each) => runName(each).startsWith('conformance-') && wasInterrupted(each),
+  )) {
     const read = readRun(path);
-    if (read.ok && isShortRun(read.value) && isOfSameSuite(read.value, record)) remove(path);
+    if (read.ok && isShortRun(read.value) && isOfSameSuite(read.value, record)) removeRecordWithEnvelope(path);
   }
 }
 
@@ -98,8 +101,8 @@ const suiteOf = ({ header: { plan } }: RunRecord): string =>
  * unfinished, and `NAME.HASH` once it is complete.
  */
 export function recordsOfSamePlan(header: RunHeader): readonly string[] {
-  const name = nameOf(header);
-  return runsKept().filter((path) => {
+  const name = recordNameOf(header);
+  return storedRecordPaths().filter((path) => {
     const [, suffix] = runName(path).split(`${name}.`);
     return runName(path) === name || (suffix !== undefined && /^[\da-f]+$/.test(suffix));
   });

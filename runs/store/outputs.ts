@@ -17,7 +17,7 @@ const KINDS = {
 export type Outputs = { readonly [option in keyof typeof KINDS]?: string };
 
 /** Why one of these files must not be written; undefined if all may be. */
-export function foreignOutput(outputs: Outputs): string | undefined {
+export function whyOutputMayNotBeOverwritten(outputs: Outputs): string | undefined {
   for (const [option, { name, start }] of Object.entries(KINDS)) {
     const path = outputs[option as keyof Outputs];
     if (path === undefined) continue;

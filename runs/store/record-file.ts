@@ -7,11 +7,11 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { headerLine, type RunHeader } from '../../reports/index.ts';
-import { beginFile, makeFolder, systemReason, writeWhole } from '../files.ts';
+import { createNewFile, fileErrorText, makeFolder, writeAtomically } from '../files.ts';
 import { notice } from '../notices.ts';
-import { nameOf, newRecord } from './new-record.ts';
-import { keepDisplaced } from './other-records.ts';
-import { RUNS } from './run-folders.ts';
+import { newRecord, recordNameOf } from './new-record.ts';
+import { saveRecordBeforeOverwrite } from './other-records.ts';
+import { RUNS_FOLDER } from './run-folders.ts';
 
 export class RecordFile {
   /** Empty as long as the record has no file. */
@@ -33,23 +33,23 @@ export class RecordFile {
     const firstLine = `${headerLine(header)}\n`;
     if (this.isChosen) {
       makeFolder(dirname(this.path));
-      keepDisplaced(this.path);
+      saveRecordBeforeOverwrite(this.path);
       /** An old file is removed and not truncated, since the process that began it may still be writing. */
       rmSync(this.path, { force: true });
-      this.descriptor = beginFile(this.path, firstLine);
+      this.descriptor = createNewFile(this.path, firstLine);
     } else {
-      const { path, descriptor } = newRecord(nameOf(header), firstLine);
+      const { path, descriptor } = newRecord(recordNameOf(header), firstLine);
       this.path = path;
       this.descriptor = descriptor;
-      if (!path.startsWith(RUNS))
-        notice(`${RUNS} cannot be written by this user, so the record of this run goes to ${path}`);
+      if (!path.startsWith(RUNS_FOLDER))
+        notice(`${RUNS_FOLDER} cannot be written by this user, so the record of this run goes to ${path}`);
     }
   }
 
   /** Writes the record of a killed run anew, since half a line at its end would spoil the next line. Throws if that fails. */
   resume(path: string, lines: readonly string[]): void {
     this.path = path;
-    const written = writeWhole(path, lines.map((line) => `${line}\n`).join(''));
+    const written = writeAtomically(path, lines.map((line) => `${line}\n`).join(''));
     if (!written.ok) throw new Error(written.problems[0]?.reason);
     this.descriptor = openSync(path, 'a');
   }
@@ -60,13 +60,13 @@ export class RecordFile {
     try {
       writeFileSync(this.descriptor, `${line()}\n`);
     } catch (error) {
-      this.fail(`cannot write ${this.path}: ${systemReason(error)}`);
+      this.fail(`cannot write ${this.path}: ${fileErrorText(error)}`);
     }
   }
 
   /** Replaces all that the file holds, and returns whether that has worked. */
   replace(text: string): boolean {
-    const written = writeWhole(this.path, text);
+    const written = writeAtomically(this.path, text);
     if (written.ok) this.hasFailed = false;
     else this.fail(written.problems[0]?.reason ?? '');
     return written.ok;

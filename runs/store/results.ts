@@ -6,16 +6,16 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
-import { discard, failurePath, tracePath, writeWhole } from '../files.ts';
+import { failurePath, removeIgnoringErrors, tracePath, writeAtomically } from '../files.ts';
 import { badInput, orThrow, problemsText, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
-import { foreignOutput, type Outputs } from './outputs.ts';
+import { type Outputs, whyOutputMayNotBeOverwritten } from './outputs.ts';
 
 /** The limit of `--runs`. Counting distinct schedules takes at least 16 bytes for each run, and this many stay below 1 GiB. */
 export const MOST_RUNS = 20_000_000;
 
 /** Draws a seed if the text is `random`. Every result prints its seed, so the run can be repeated. */
-export function freshSeed(text: string): string {
+export function resolveRandomSeed(text: string): string {
   return text === 'random' ? randomBytes(6).toString('hex') : text;
 }
 
@@ -23,8 +23,8 @@ export function freshSeed(text: string): string {
 const unwritten = new Set<string>();
 
 /** Writes a file, and returns whether that has worked. A failure only prints a notice, since it must not change the verdict. */
-export function writeOrNotice(path: string, text: string): boolean {
-  const result = writeWhole(path, text);
+export function writeOrPrintProblem(path: string, text: string): boolean {
+  const result = writeAtomically(path, text);
   if (result.ok) unwritten.delete(path);
   else {
     unwritten.add(path);
@@ -45,17 +45,18 @@ export function withoutUnsavedFailures(report: string): string {
 }
 
 export function saveFailures(found: readonly { readonly failure: { readonly id: string } }[]): void {
-  for (const { failure } of found) writeOrNotice(failurePath(failure.id), `${JSON.stringify(failure, null, 1)}\n`);
+  for (const { failure } of found)
+    writeOrPrintProblem(failurePath(failure.id), `${JSON.stringify(failure, null, 1)}\n`);
 }
 
 /** Saves the counterexamples of a search as traces, beside the failure files. */
 export function saveTraces(traces: readonly FoundTrace[]): void {
-  for (const { id, lines } of traces) writeOrNotice(tracePath(id), `${lines.join('\n')}\n`);
+  for (const { id, lines } of traces) writeOrPrintProblem(tracePath(id), `${lines.join('\n')}\n`);
 }
 
 /** Saves a generated schedule in which a target has failed, for `finality test --schedule`. */
 export function saveSchedule(id: string, schedule: object): void {
-  writeOrNotice(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
+  writeOrPrintProblem(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
 }
 
 /** An output that would overwrite the input, or another output, is a mistake of the command line. */
@@ -69,17 +70,17 @@ export function refuseOverwriting(
     throw usageError(
       `${options.tables === undefined ? '' : '--tables, '}--junit, --html and --events need a file each, and none of them may be the document`,
     );
-  refuseForeign(options);
+  refuseOverwritingOtherFiles(options);
 }
 
-export function refuseForeign(outputs: Outputs): void {
-  const reason = foreignOutput(outputs);
+export function refuseOverwritingOtherFiles(outputs: Outputs): void {
+  const reason = whyOutputMayNotBeOverwritten(outputs);
   if (reason !== undefined) throw badInput(reason);
 }
 
 /** For commands whose only output is the file. */
-export function writeOrRefuse(path: string, text: string): void {
-  orThrow(path, writeWhole(path, text));
+export function writeOrThrow(path: string, text: string): void {
+  orThrow(path, writeAtomically(path, text));
 }
 
 /** Writes the files of a starter: all of them whole, or none. It replaces no file. */
@@ -90,8 +91,8 @@ export function writeNewFiles(files: readonly (readonly [path: string, text: str
     throw badInput(`${taken} exists already, and is left as it is: name another ${other}`);
   }
   for (const [index, [path, text]] of files.entries()) {
-    const result = writeWhole(path, text);
-    if (!result.ok) for (const [earlier] of files.slice(0, index)) discard(earlier);
+    const result = writeAtomically(path, text);
+    if (!result.ok) for (const [earlier] of files.slice(0, index)) removeIgnoringErrors(earlier);
     orThrow(path, result);
   }
 }

@@ -10,7 +10,7 @@ import { InputError, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
 import { recordsOfSamePlan } from './other-records.ts';
 import { readRun } from './run-file.ts';
-import { remove, runName } from './run-folders.ts';
+import { removeRecordWithEnvelope, runName } from './run-folders.ts';
 
 export interface KilledRun {
   readonly path: string;
@@ -56,7 +56,7 @@ export function prepareResume(header: RunHeader, events: string | undefined): Ki
   notice(`goes on with ${runName(path)}: ${units.length} pieces of work are done`);
   if (units.length > 0) return { path, header: earlier, units };
   /** The killed run had finished nothing. Its record is removed, since the new run takes its place. */
-  if (events === undefined) remove(path);
+  if (events === undefined) removeRecordWithEnvelope(path);
   return undefined;
 }
 

@@ -9,16 +9,16 @@ import { isGzip, utf8Of } from '../../model/files/encoding.ts';
 import { type JsonLine, JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
-import { type ReadRun, type RunEnvelope, RunReader, readEnvelope, type TimedRun } from '../../reports/index.ts';
-import { chunksOf, readBytes, STDIN, systemReason } from '../files.ts';
+import { type ReadRun, type RecordWithTimings, RunReader, type RunTimings, readEnvelope } from '../../reports/index.ts';
+import { chunksOf, fileErrorText, readBytes, STDIN } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';
-import { EVENTS, envelopePath, RUNS, runsKept } from './run-folders.ts';
+import { envelopePath, RECORD_EXTENSION, RUNS_FOLDER, storedRecordPaths } from './run-folders.ts';
 
 /** Matches the file of a record, also one that `--events` has named. It does not match the file of a trace. */
 const RECORD = /(?<!\.trace)\.ndjson(?:\.gz)?$/;
 
-export interface KeptRun extends TimedRun {
+export interface KeptRun extends RecordWithTimings {
   readonly path: string;
 }
 
@@ -36,7 +36,7 @@ export function runsFrom(names: readonly string[]): readonly KeptRun[] {
   return names
     .flatMap((name) => {
       /** The usual folder is made by the first run, so it is no wrong path if it is missing. */
-      if (!isFolder(name) && resolve(name) !== resolve(RUNS)) return [name];
+      if (!isFolder(name) && resolve(name) !== resolve(RUNS_FOLDER)) return [name];
       const files = isFolder(name) ? readdirSync(name, { recursive: true, encoding: 'utf8' }) : [];
       const records = files.filter((file) => RECORD.test(file));
       if (records.length > 0) return records.toSorted().map((file) => join(name, file));
@@ -52,12 +52,12 @@ function refuse(name: string, problems: readonly InputProblem[]): never {
 
 function runPath(name: string): Parsed<string> {
   if (name === 'latest') {
-    const newest = runsKept().at(-1);
+    const newest = storedRecordPaths().at(-1);
     return newest === undefined
-      ? refused('', `there is no run in ${RUNS}`, 'run something first, or give the path of an events file')
+      ? refused('', `there is no run in ${RUNS_FOLDER}`, 'run something first, or give the path of an events file')
       : { ok: true, value: newest };
   }
-  const kept = join(RUNS, `${name}${EVENTS}`);
+  const kept = join(RUNS_FOLDER, `${name}${RECORD_EXTENSION}`);
   return { ok: true, value: !existsSync(name) && existsSync(kept) ? kept : name };
 }
 
@@ -76,7 +76,7 @@ export function readRun(path: string, reader: RunReader = new RunReader()): Read
     const chunks = unpackedChunksOf(path);
     read = chunks.ok ? readLines(chunks.value, lines, reader) : chunks;
   } catch (error) {
-    return refused('', systemReason(error), 'check the path and its permissions');
+    return refused('', fileErrorText(error), 'check the path and its permissions');
   }
   /** If the file is of another known format, such as a trace, the problem says so. */
   const other = read.ok ? undefined : lines.otherFormat({ name: 'record of a run', kind: /^events$/ });
@@ -110,7 +110,7 @@ function unpackedChunksOf(path: string): Parsed<Iterable<Uint8Array>> {
 }
 
 /** The envelope beside a record, or null. One that cannot be read is as good as none, since no verdict is in it. */
-export function envelopeOf(path: string): RunEnvelope | null {
+export function envelopeOf(path: string): RunTimings | null {
   const bytes = existsSync(envelopePath(path)) ? readBytes(envelopePath(path)) : undefined;
   const json = bytes?.ok === true ? parseJson(bytes.value) : undefined;
   return json?.ok === true ? readEnvelope(json.value) : null;

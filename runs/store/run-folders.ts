@@ -6,32 +6,32 @@ import { hash } from 'node:crypto';
 import { rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { namesIn } from '../files.ts';
+import { entriesOfFolder } from '../files.ts';
 
-export const RUNS = join('.finality', 'runs');
+export const RUNS_FOLDER = join('.finality', 'runs');
 /** For records of a user who may not write into `.finality`. */
 export const RUNS_OF_THIS_USER = join(`.finality-${process.getuid?.() ?? 'user'}`, 'runs');
 const FOLDER = /^\.finality(-\w+)?$/;
 /** For records of a user who may not write into the working directory either: one folder for each directory and user. */
 const ELSEWHERE = `finality-${hash('sha256', process.cwd()).slice(0, 16)}-`;
-export const RUNS_ELSEWHERE = join(tmpdir(), `${ELSEWHERE}${process.getuid?.() ?? 'user'}`, 'runs');
+export const RUNS_IN_TEMPORARY_FOLDER = join(tmpdir(), `${ELSEWHERE}${process.getuid?.() ?? 'user'}`, 'runs');
 
-export const EVENTS = '.events.ndjson';
+export const RECORD_EXTENSION = '.events.ndjson';
 
 /** The `.finality` of a folder, and those of single users beside it. */
 const storesIn = (folder: string): readonly string[] =>
-  namesIn(folder)
+  entriesOfFolder(folder)
     .filter((name) => FOLDER.test(name))
     .map((name) => join(folder, name));
 
 /** Returns the paths of all records in the store and its fallback folders, the latest last. */
-export function runsKept(): readonly string[] {
+export function storedRecordPaths(): readonly string[] {
   const here = storesIn('.');
-  const elsewhere = namesIn(tmpdir()).filter((name) => name.startsWith(ELSEWHERE));
+  const elsewhere = entriesOfFolder(tmpdir()).filter((name) => name.startsWith(ELSEWHERE));
   return [...here, ...elsewhere.map((name) => join(tmpdir(), name))]
     .map((folder) => join(folder, 'runs'))
-    .flatMap((folder) => namesIn(folder).map((file) => join(folder, file)))
-    .filter((path) => path.endsWith(EVENTS))
+    .flatMap((folder) => entriesOfFolder(folder).map((file) => join(folder, file)))
+    .filter((path) => path.endsWith(RECORD_EXTENSION))
     .flatMap((path) => {
       /** Another run in this folder may have removed it since. */
       const stat = statSync(path, { throwIfNoEntry: false });
@@ -42,15 +42,15 @@ export function runsKept(): readonly string[] {
 }
 
 export function envelopePath(path: string): string {
-  return `${path.endsWith(EVENTS) ? path.slice(0, -EVENTS.length) : path}.envelope.json`;
+  return `${path.endsWith(RECORD_EXTENSION) ? path.slice(0, -RECORD_EXTENSION.length) : path}.envelope.json`;
 }
 
-export function remove(path: string): void {
+export function removeRecordWithEnvelope(path: string): void {
   rmSync(path, { force: true });
   rmSync(envelopePath(path), { force: true });
 }
 
 /** Returns the name by which a user refers to a record. */
 export function runName(path: string): string {
-  return basename(path, EVENTS);
+  return basename(path, RECORD_EXTENSION);
 }

@@ -4,7 +4,7 @@ import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts'
 import { STDIN } from '../files.ts';
 import { digestedFiles } from '../fingerprints/asked-files.ts';
 import { folderInRepository } from '../fingerprints/repository.ts';
-import { isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
+import { isFolder, pathForRecord, type TargetFiles } from '../fingerprints/target-files.ts';
 import { VERSION } from '../version.ts';
 import { currentJob } from './job.ts';
 
@@ -30,7 +30,7 @@ export function headerOf<Kind extends PlanKind, Plan extends object | null>(
     );
   const digests = digestedFiles(files);
   const first = [...files, ...digests.map(({ path }) => path)].find((path) => !isFolder(path));
-  const artifact = first === undefined ? null : nameOfFile(first);
+  const artifact = first === undefined ? null : pathForRecord(first);
   const folder = folderInRepository();
   return { kind, release: VERSION, job: currentJob(), folder, artifact, files: digests, build, plan, shard };
 }
@@ -49,5 +49,5 @@ export function headerOfTest<Plan extends object>(
     shard,
     program.length > 0 ? 'files' : otherwise,
   );
-  return { ...header, program: [...new Set(program.map(nameOfFile))] };
+  return { ...header, program: [...new Set(program.map(pathForRecord))] };
 }

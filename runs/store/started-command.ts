@@ -9,20 +9,20 @@
  * 4. `endCommand` closes a placeholder that was never handed over, and returns the exit code.
  */
 import { closeSync } from 'node:fs';
-import type { Named, RunHeader, RunRecord } from '../../reports/index.ts';
+import type { RunFact, RunHeader, RunRecord } from '../../reports/index.ts';
 /** The format is imported directly, since the index of `reports/run` would load every report. */
 import { runLines } from '../../reports/run/lines.ts';
 import { EXIT } from '../exit.ts';
-import { writeWhole } from '../files.ts';
-import { isFile, nameOfFile } from '../fingerprints/target-files.ts';
+import { writeAtomically } from '../files.ts';
+import { isFile, pathForRecord } from '../fingerprints/target-files.ts';
 import { notice } from '../notices.ts';
-import { concealingArguments } from '../secrets.ts';
+import { secretHiderForArguments } from '../secrets.ts';
 import { VERSION } from '../version.ts';
-import type { Ruling } from './gating.ts';
+import type { GateEffectOnExitCode } from './gating.ts';
 import { currentJob } from './job.ts';
 import { commandOf, JUDGING_COMMANDS } from './judging-commands.ts';
-import { nameOf, newRecord } from './new-record.ts';
-import { remove } from './run-folders.ts';
+import { newRecord, recordNameOf } from './new-record.ts';
+import { removeRecordWithEnvelope } from './run-folders.ts';
 
 /** These commands name shards, and no subject of their own. */
 const MERGES_SHARDS = /^(runs merge|campaign collect)$/;
@@ -30,7 +30,7 @@ const MERGES_SHARDS = /^(runs merge|campaign collect)$/;
 /** A lower exit code reports the result of a run. From this one on, the command was refused or has failed. */
 const MIN_ERROR_CODE = 64;
 
-let rulingOfRun: (() => Ruling) | undefined;
+let rulingOfRun: (() => GateEffectOnExitCode) | undefined;
 let placeholder: { readonly path: string; readonly record: RunRecord } | undefined;
 
 export function startCommand(args: readonly string[]): void {
@@ -54,7 +54,7 @@ export function startCommand(args: readonly string[]): void {
   };
   const record = { header, units: [], about, checks: [], end: null };
   try {
-    const { path, descriptor } = newRecord(nameOf(header), `${runLines(record).join('\n')}\n`);
+    const { path, descriptor } = newRecord(recordNameOf(header), `${runLines(record).join('\n')}\n`);
     closeSync(descriptor);
     placeholder = { path, record };
   } catch {
@@ -63,14 +63,14 @@ export function startCommand(args: readonly string[]): void {
 }
 
 /** Forgets the placeholder, and returns the fields that identify it. Undefined if there is none. */
-export function handOverPlaceholder(): readonly Named[] | undefined {
+export function handOverPlaceholder(): readonly RunFact[] | undefined {
   const about = placeholder?.record.about;
   placeholder = undefined;
   return about;
 }
 
 /** Registers the function that `endCommand` asks what a CI gate means for the exit code. */
-export function setRuling(ruling: () => Ruling): void {
+export function setGateEffect(ruling: () => GateEffectOnExitCode): void {
   rulingOfRun = ruling;
 }
 
@@ -98,7 +98,7 @@ function closePlaceholder(code: number): void {
   const { path, record } = placeholder;
   placeholder = undefined;
   if (code === 0) {
-    remove(path);
+    removeRecordWithEnvelope(path);
     return;
   }
   const why = `the command was refused or failed with exit code ${code}, before it judged anything`;
@@ -112,7 +112,7 @@ function closePlaceholder(code: number): void {
     shows: [],
   };
   const ended = { ...record, checks: [check], end: { conclusion: 'inconclusive', exitCode: code } } as const;
-  writeWhole(path, `${runLines(ended as RunRecord).join('\n')}\n`);
+  writeAtomically(path, `${runLines(ended as RunRecord).join('\n')}\n`);
 }
 
 /** What the command is about: a target, or else the first file that it names, or its first word. */
@@ -121,7 +121,7 @@ function subjectOf(words: readonly string[]): string {
     /^(stdio|module|builtin|https?|etcd|mysql|nats|postgres|redis|sqlite)[:+]/.test(word),
   );
   const file = words.find(isFile) ?? words.find((word) => !word.startsWith('-'));
-  const conceal = concealingArguments(words, process.env);
+  const conceal = secretHiderForArguments(words, process.env);
   if (target !== undefined) return conceal.command(target);
-  return file === undefined ? '' : isFile(file) ? nameOfFile(file) : nameOfFile(conceal(file));
+  return file === undefined ? '' : isFile(file) ? pathForRecord(file) : pathForRecord(conceal(file));
 }

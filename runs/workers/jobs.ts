@@ -3,16 +3,16 @@
  * `block` (some seeded runs), `shrink` (shorten a failing run), `scene` (one search of the model checker), `control`, and `shown` (selected runs, for
  * omissions).
  *
- * A `SentDraft` is the name of a built-in draft, or a user's draft as data. An *omission* is a mutant that lacks one handler, branch or output.
+ * A `DraftForThread` is the name of a built-in draft, or a user's draft as data. An *omission* is a mutant that lacks one handler, branch or output.
  */
 
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';
-import { trusted } from '../../model/input.ts';
+import { parsedValueOrThrow } from '../../model/input.ts';
 import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { BlockJob, ShrinkJob } from '../../sims/run/campaign/jobs.ts';
 import { type RunCounterexample, shrink } from '../../sims/run/shrinking/shrink.ts';
-import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
+import type { AnyScenario, DraftForThread, System } from '../../sims/system.ts';
 import { type ControlPlan, type JudgedControl, judgeControl } from '../authors/mutations/judge-control.ts';
 import { runSelected, type SelectedRunsJob, type SelectedRunsResult } from '../authors/omissions/selected-runs.ts';
 import { type DraftSearchOptions, type SearchResult, searchDraft } from '../authors/search/search.ts';
@@ -21,14 +21,14 @@ import { systemOf } from '../kinds/engines.ts';
 
 export interface SearchJob extends DraftSearchOptions {
   readonly kind: 'scene';
-  readonly draft: SentDraft;
+  readonly draft: DraftForThread;
   readonly setting: Setting;
 }
 
 /** Checks that no property flags a control, which is a correct but unusual schedule. */
 export interface ControlJob {
   readonly kind: 'control';
-  readonly draft: SentDraft;
+  readonly draft: DraftForThread;
   readonly plan: ControlPlan;
 }
 
@@ -46,7 +46,7 @@ export type Job = BlockJob | SelectedRunsJob | ShrinkJob | SearchJob | ControlJo
 const MAX_CACHED_CAMPAIGNS = 12;
 
 /** Does jobs one after the other, keeping the last campaigns compiled. */
-export class JobDoer {
+export class JobExecutor {
   private readonly campaigns = new Map<string, Campaign<unknown, AnyScenario>>();
   private readonly systems = new Map<string, System>();
 
@@ -56,7 +56,7 @@ export class JobDoer {
   }
 
   /** The blocks and the shrinkings of a draft share one system, and so its tables. */
-  private systemOf(draft: SentDraft): System {
+  private systemOf(draft: DraftForThread): System {
     const key = JSON.stringify(draft);
     const system = this.systems.get(key) ?? systemOf(draft);
     if (this.systems.size >= MAX_CACHED_CAMPAIGNS) this.systems.clear();
@@ -76,7 +76,7 @@ export class JobDoer {
     if (job.kind === 'shrink') return shrink(this.systemOf(job.draft), job.start, job.property, job.polish);
     if (job.kind === 'control') return judgeControl(systemOf(job.draft), job.plan);
     if (job.kind === 'shown') return runSelected(this.systemOf(job.draft), job);
-    const draft = typeof job.draft === 'string' ? trusted(parseDraft(job.draft)) : (job.draft as Draft);
+    const draft = typeof job.draft === 'string' ? parsedValueOrThrow(parseDraft(job.draft)) : (job.draft as Draft);
     return searchDraft(draft, job.setting, job);
   }
 }
@@ -89,7 +89,7 @@ export interface JobRunner {
 
 /** Does all jobs in this thread. It yields between them, so that the progress line and Ctrl-C are handled. */
 export function inThisThread(): JobRunner {
-  const doer = new JobDoer();
+  const doer = new JobExecutor();
   return {
     async do<J extends Job>(job: J): Promise<JobResults[J['kind']]> {
       await new Promise<void>((resolve) => setImmediate(resolve));

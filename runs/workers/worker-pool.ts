@@ -11,7 +11,7 @@ import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
 import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { System } from '../../sims/system.ts';
 import { Dispatcher } from './dispatcher.ts';
-import { inThisThread, type Job, JobDoer, type JobResults, type JobRunner } from './jobs.ts';
+import { inThisThread, type Job, JobExecutor, type JobResults, type JobRunner } from './jobs.ts';
 import type { JobOutcome } from './worker.ts';
 
 export const workerPool = (workers: number): JobRunner => (workers <= 1 ? inThisThread() : threadPool(workers));
@@ -51,7 +51,7 @@ const MIN_FOR_THREADS = { events: 6_000_000, processorSeconds: 8 };
  * blocks show that the campaign is large or slow.
  */
 export function onDemandPool(workers: number, system: System, runs: number, min = MIN_FOR_THREADS): JobRunner {
-  const doer = new JobDoer(system);
+  const doer = new JobExecutor(system);
   const started = process.cpuUsage();
   let pool: JobRunner | undefined;
   let isClosed = false;

@@ -7,7 +7,12 @@ import { once } from 'node:events';
 import { chmodSync, closeSync, mkdtempSync, openSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { attempt, killFound, pidsFrom, procFile } from '../../conformance/io/launch/tree.ts';
+import {
+  killUntilNoneFound,
+  pidsStartedSince,
+  readProcFile,
+  undefinedIfThrows,
+} from '../../conformance/io/launch/tree.ts';
 import { removeUnlessMounted } from '../../conformance/io/mounts.ts';
 import { ROOT } from './lanes.ts';
 import type { TestResult } from './result-lines.ts';
@@ -34,7 +39,7 @@ const WRITABLE_BY_ALL = 0o1777;
 const exactly = (name: string): string => `^${RegExp.escape(name)}$`;
 
 /** The seventh field of `stat`, which follows the name of the command, is 0 for a process without a terminal. */
-const hasTerminal = (pid: number): boolean => !/\) \S+ \d+ \d+ \d+ 0 /.test(procFile(`${pid}/stat`));
+const hasTerminal = (pid: number): boolean => !/\) \S+ \d+ \d+ \d+ 0 /.test(readProcFile(`${pid}/stat`));
 
 /**
  * A server may leave its group of processes. It is known by the folder for temporary files that it was given, or that it works in.
@@ -42,11 +47,11 @@ const hasTerminal = (pid: number): boolean => !/\) \S+ \d+ \d+ \d+ 0 /.test(proc
  */
 function killAllOf(group: number, folder: string): void {
   const belongs = (pid: number): boolean =>
-    procFile(`${pid}/environ`).includes(folder) ||
-    attempt(() => readlinkSync(`/proc/${pid}/cwd`))?.startsWith(folder) === true;
-  attempt(() => process.kill(-group, 'SIGKILL'));
-  /** `pidsFrom(1)` lists the processes of the machine, and `procFile` reads a file under /proc. `attempt` ignores any error. */
-  killFound(() => pidsFrom(1).filter((pid) => belongs(pid) && !hasTerminal(pid)));
+    readProcFile(`${pid}/environ`).includes(folder) ||
+    undefinedIfThrows(() => readlinkSync(`/proc/${pid}/cwd`))?.startsWith(folder) === true;
+  undefinedIfThrows(() => process.kill(-group, 'SIGKILL'));
+  /** `pidsStartedSince(1)` lists the processes of the machine, and `readProcFile` reads a file under /proc. `undefinedIfThrows` ignores any error. */
+  killUntilNoneFound(() => pidsStartedSince(1).filter((pid) => belongs(pid) && !hasTerminal(pid)));
 }
 
 /** A last line without its line break was cut off by the stop. */
@@ -88,6 +93,6 @@ export async function runSearch({ files, seed, test }: SearchRequest, stop: Abor
     const errors = [`vitest ended with the code ${exitCode}, and ${passed} tests had passed`, printed];
     failed.push(...files.map((file) => ({ file, test: null, state: 'failed', errors })));
   }
-  attempt(() => removeUnlessMounted(folder));
+  undefinedIfThrows(() => removeUnlessMounted(folder));
   return { passed, failed, isStopped };
 }

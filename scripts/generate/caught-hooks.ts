@@ -12,7 +12,7 @@ import {
   hooksBlamedIn,
   testHooks,
 } from '../../test/conformance/hooks/model-written-hooks.ts';
-import { matching } from '../matching.ts';
+import { programsMatching } from '../matching.ts';
 
 /** Returns the first case that fails, provided that the first hook which the run blames is a faulty one. */
 async function catchOf(hooks: Hooks, options: ConformanceOptions): Promise<string | undefined> {
@@ -29,7 +29,7 @@ async function caseThatCatches(hooks: Hooks): Promise<string | undefined> {
 }
 
 const [pattern = ''] = process.argv.slice(2);
-for (const hooks of matching(FAULTY_HOOKS, pattern)) {
+for (const hooks of programsMatching(FAULTY_HOOKS, pattern)) {
   const id = await caseThatCatches(hooks);
   if (id === undefined) process.exitCode = 1;
   else CAUGHT_BY.write(hooks, id);

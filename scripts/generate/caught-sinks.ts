@@ -16,7 +16,7 @@ import {
   names,
 } from '../../test/conformance/sink/model-written-sinks.ts';
 import { replayCase, suiteOf } from '../../test/conformance/sink/suite.ts';
-import { matching } from '../matching.ts';
+import { programsMatching } from '../matching.ts';
 
 const RECORD = new URL('../../test/corpus/sink/caught-by.json', import.meta.url);
 
@@ -45,7 +45,7 @@ function record({ batch, name }: BatchFault, id: string): void {
 const [pattern = ''] = process.argv.slice(2);
 const faults = BATCHES.flatMap((batch) => faultsOf(batch).map((fault) => ({ ...fault, batch })));
 const replayed = faults.filter(({ batch, name }) => !isLeftOut(`sink/${batch}`, name));
-for (const fault of matching(replayed, pattern)) {
+for (const fault of programsMatching(replayed, pattern)) {
   const id = await caseThatCatches(fault);
   if (id === undefined) process.exitCode = 1;
   else record(fault, id);

@@ -1,5 +1,5 @@
 /** `npm run generate -- NAME [ARGUMENT…]` writes files that are committed, and that tests compare with the code. */
-import { runNamed } from '../run-named.ts';
+import { runNamedCommand } from '../run-named.ts';
 
 /** A generator in this folder. Its first comment says what it writes and which arguments it takes. */
 const script = (name: string): [string, string] => [name, `tsx scripts/generate/${name}.ts`];
@@ -35,4 +35,4 @@ const GENERATORS = new Map<string, string>([
   ['outcomes', snapshotsOf('test/extras/effects/known-faults/recorded.test.ts')],
 ]);
 
-process.exitCode = runNamed('generate', GENERATORS, process.argv.slice(2));
+process.exitCode = runNamedCommand('generate', GENERATORS, process.argv.slice(2));

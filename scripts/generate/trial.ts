@@ -5,12 +5,12 @@
  */
 
 import { CAUGHT_BY, catchesIn, FIRST_RUN, PROGRAMS, played } from '../../test/conformance/programs.ts';
-import { matching } from '../matching.ts';
+import { programsMatching } from '../matching.ts';
 
 const [pattern] = process.argv.slice(2);
 if (pattern === undefined) throw new Error('name the programs, such as saga/python-generators');
 
-for (const program of matching(PROGRAMS, pattern)) {
+for (const program of programsMatching(PROGRAMS, pattern)) {
   const began = performance.now();
   const run = await played(program, { failFast: true });
   const catches = catchesIn(run);

@@ -7,7 +7,7 @@ import { parseJoinRule } from '../../model/composite/join-rule.ts';
 import type { SwitchValue } from '../../model/composite/switches.ts';
 import type { InputProblem } from '../../model/input.ts';
 import { VERIFICATIONS } from '../../model/names.ts';
-import { GROUPS, type Group } from '../../model/outputs.ts';
+import { CHILD_GROUPS, type ChildGroup } from '../../model/outputs.ts';
 
 const id = z.string().min(1).max(128);
 
@@ -27,10 +27,10 @@ const childSchema = z.strictObject({
 });
 type ActChild = z.infer<typeof childSchema>;
 
-export const groupOf = ({ required, noPrepare }: ActChild): Group =>
+export const groupOf = ({ required, noPrepare }: ActChild): ChildGroup =>
   !required ? 'optional' : noPrepare === true ? 'unprepared' : 'preparing';
 
-const rankOfGroup = (child: ActChild): number => GROUPS.indexOf(groupOf(child));
+const rankOfGroup = (child: ActChild): number => CHILD_GROUPS.indexOf(groupOf(child));
 
 export const actSchema = z.strictObject({
   compositeId: id,
@@ -77,7 +77,7 @@ export function whyNotSimulable(act: Act, profile: SwitchValue<'profile'>): Inpu
 }
 
 /** Returns the same act with `preparing` copies of the first required child in place of those that can prepare. The other children stay. */
-export function resized(act: Act, preparing: number): Act {
+export function actWithPreparingCopies(act: Act, preparing: number): Act {
   const [first] = act.children;
   if (first === undefined) return act;
   const same = act.children.filter((child) => groupOf(child) === 'preparing');
@@ -104,6 +104,6 @@ export function compositeName(act: Act, composite: number): string {
 }
 
 /** Returns the name of the child with this index in the model checker, which lists the children of a second composite after those of the first. */
-export function childAt({ children }: Act, index: number): string {
+export function childNameAtIndex({ children }: Act, index: number): string {
   return children[index % children.length]?.child ?? '';
 }

@@ -9,7 +9,7 @@ import { type CompositeScenario, type Faults, NO_FAULTS } from './scenario.ts';
 export const USUAL_WEIGHTS = Object.fromEntries(SIMULATED_FAULTS.map(({ key, weight }) => [key, weight])) as Faults;
 
 /** The other scenarios say only how they differ from this one. */
-export const BASE: CompositeScenario = {
+export const BASE_SCENARIO: CompositeScenario = {
   name: 'everything',
   about: 'every fault class but broken promises and a log that is gone, drawn per run',
   composites: 1,
@@ -33,31 +33,31 @@ export const BASE: CompositeScenario = {
  * `swarm`, each run first draws which classes of faults it has.
  */
 export const SCENARIOS: readonly CompositeScenario[] = [
-  BASE,
-  { ...BASE, name: 'calm', about: 'no fault at all', faults: NO_FAULTS, swarm: false },
+  BASE_SCENARIO,
+  { ...BASE_SCENARIO, name: 'calm', about: 'no fault at all', faults: NO_FAULTS, swarm: false },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'messages',
     about: 'messages late, lost, repeated, reordered; parties cut off',
     faults: { ...NO_FAULTS, delay: 30, loss: 8, duplication: 12, partition: 3 },
     swarm: false,
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'crashes',
     about: 'coordinator and sinks crash and restart, timers race with the decision',
     faults: { ...NO_FAULTS, delay: 16, logDelay: 12, duplication: 4, coordinatorCrash: 8, childCrash: 6 },
     swarm: false,
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'log',
     about: 'log outages per party, lost replies, refusals without a value',
     faults: { ...NO_FAULTS, logDelay: 16, logOutage: 14, replyLoss: 12 },
     swarm: false,
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'split-log',
     about: 'request, effect and reply of a log access are separate steps',
     logAccess: 'split',
@@ -67,7 +67,7 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     outages: [20, 60, 150, 1_500],
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'race',
     about: 'the decision and the reservation timers collide at the log',
     faults: { ...NO_FAULTS, delay: 8, logDelay: 20, replyLoss: 14, coordinatorCrash: 3 },
@@ -76,15 +76,15 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     delays: [10, 300, 900, 980, 1_000, 1_020, 1_100],
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'coordinator-gone',
     about: 'a crashed coordinator never comes back; the children close the composite by their timers',
     faults: { ...USUAL_WEIGHTS, coordinatorCrash: 12 },
     coordinatorReturns: false,
   },
-  { ...BASE, name: 'shared-sinks', about: 'two composites at the same sinks', composites: 2 },
+  { ...BASE_SCENARIO, name: 'shared-sinks', about: 'two composites at the same sinks', composites: 2 },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'same-id',
     about: 'two lists of children under one composite id, at the same sinks',
     composites: 2,
@@ -92,7 +92,7 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     faults: { ...NO_FAULTS, delay: 16, logDelay: 8, loss: 3, childCrash: 3, coordinatorCrash: 3, refusal: 4 },
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'two-coordinators',
     about: 'two incarnations believe that the composite is theirs',
     coordinators: 2,
@@ -100,7 +100,7 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     swarm: false,
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'hands',
     about: 'operators, revocations, impatient children, wrong handles and effects',
     faults: {
@@ -118,14 +118,14 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     swarm: true,
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'log-nodes',
     about: 'the log has a second node, restarts, and collects old decisions',
     faults: { ...NO_FAULTS, delay: 10, logDelay: 16, replyLoss: 4, replica: 20, logRestart: 24, collect: 24 },
     swarm: true,
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'promises-broken',
     about: 'a child that promised is stopped by law and cannot post; its composite is compensated',
     faults: { ...NO_FAULTS, delay: 20, logDelay: 10, loss: 4, coordinatorCrash: 1, refusal: 6, stop: 48 },
@@ -133,7 +133,7 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     delays: [2, 3, 4, 6, 10, 60, 300, 900],
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'optional',
     about: 'the last child is optional, under ALL_THEN_OPTIONAL',
     optional: true,
@@ -141,7 +141,7 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     swarm: false,
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'rogue',
     about: 'a patient coordinator which, in a draft that allows it, follows no rule',
     faults: { ...NO_FAULTS, delay: 16, logDelay: 10, loss: 16, rogue: 40, refusal: 3 },
@@ -149,13 +149,13 @@ export const SCENARIOS: readonly CompositeScenario[] = [
     delays: [10, 100, 300, 600, 900, 1_100],
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'clocks',
     about: 'clocks run fast or slow, posts and timers with them',
     faults: { ...NO_FAULTS, delay: 16, logDelay: 12, childCrash: 4, coordinatorCrash: 3, logOutage: 4, clock: 24 },
   },
   {
-    ...BASE,
+    ...BASE_SCENARIO,
     name: 'cut-off',
     about: 'one party loses the log for good',
     faults: { ...NO_FAULTS, delay: 12, logDelay: 8, logGone: 3, coordinatorCrash: 2 },

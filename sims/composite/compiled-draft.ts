@@ -8,14 +8,14 @@ import { machineWithMessageObservations } from '../../model/composite/added-mess
 import { type Draft, timersOf } from '../../model/composite/draft.ts';
 import { type MachineKind, machineOf } from '../../model/composite/machines.ts';
 import { ROLE_OF } from '../../model/composite/output-checks.ts';
-import { childEventOf, legEvent } from '../../model/composite/received-events.ts';
-import { hasUnnamedSender } from '../../model/composite/unnamed-senders.ts';
+import { childEventOf, legEventOfMessage } from '../../model/composite/received-events.ts';
+import { hasPlaceholderSender } from '../../model/composite/unnamed-senders.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import {
   type CompositeTimerName,
-  PRESENTATIONS,
-  type Presentation,
+  type PresentedHandleKind,
   type Role,
+  VERIFICATION_BY_PRESENTED_HANDLE,
   VERIFICATIONS,
   type Verification,
 } from '../../model/names.ts';
@@ -90,22 +90,22 @@ export class CompiledDraft {
   }
 
   /** Returns the id of the same observation by the second coordinator. */
-  bySecond(id: number, party: string): number {
+  idBySecondCoordinator(id: number, party: string): number {
     return this.variant(this.idsBySecond, id, (source) => ({ ...source, party }));
   }
 
   /** Returns the id of the same observation about an optional child. */
-  aboutOptional(id: number): number {
+  idAboutOptionalChild(id: number): number {
     return this.variant(this.idsAboutOptional, id, (source) => ({ ...source, about: 'optional' }));
   }
 
   /** Returns the id of the same observation about a child that cannot prepare. */
-  aboutUnprepared(id: number): number {
+  idAboutPostOnlyChild(id: number): number {
     return this.variant(this.idsAboutUnprepared, id, (source) => ({ ...source, about: 'unprepared' }));
   }
 
   /** Two composites may wrongly share one register of the log. This returns the id of a write as the other composite observes it. */
-  foreign(id: number): number {
+  idAsForeignWrite(id: number): number {
     return this.variant(this.foreignIds, id, (source) => ({
       ...source,
       body: { ...source.body, foreign: true } as ObservationBody,
@@ -163,7 +163,7 @@ export class CompiledDraft {
   }
 
   private eventAtReceiver(sender: MachineKind, message: CompositeMessage): number {
-    if (sender === 'child') return this.leg.event(legEvent(message));
+    if (sender === 'child') return this.leg.event(legEventOfMessage(message));
     if (message.type !== 'PREPARE') return this.child.event(childEventOf(message));
     return message.retry === true ? PREPARE_RETRY : PREPARE_MESSAGE;
   }
@@ -175,7 +175,11 @@ export class CompiledDraft {
   }
 
   /** `act` is what the provider does, and `presented` says which handle the sender has shown, which is `bound` for the right one. */
-  prepareEvent(verification: Verification, act: 'accepted' | 'refused' | 'at_once', presented: Presentation): number {
+  prepareEvent(
+    verification: Verification,
+    act: 'accepted' | 'refused' | 'at_once',
+    presented: PresentedHandleKind,
+  ): number {
     return this.child.event({ type: 'PREPARE', verification, act, presented } as EventObject);
   }
 
@@ -188,11 +192,11 @@ export class CompiledDraft {
     readonly refused: number;
     readonly atOnce: number;
     readonly again: number;
-    readonly presented: Readonly<Record<Presentation, number>>;
+    readonly presented: Readonly<Record<PresentedHandleKind, number>>;
   } {
     const verdicts = VERIFICATIONS.map((each) => [each, this.prepareEvent(each, 'accepted', 'bound')] as const);
-    const presented = Object.entries(PRESENTATIONS).map(
-      ([name, verdict]) => [name, this.prepareEvent(verdict, 'accepted', name as Presentation)] as const,
+    const presented = Object.entries(VERIFICATION_BY_PRESENTED_HANDLE).map(
+      ([name, verdict]) => [name, this.prepareEvent(verdict, 'accepted', name as PresentedHandleKind)] as const,
     );
     return {
       verdicts: Object.fromEntries(verdicts) as Readonly<Record<Verification, number>>,
@@ -205,21 +209,21 @@ export class CompiledDraft {
         presented: 'bound',
         retry: true,
       } as EventObject),
-      presented: Object.fromEntries(presented) as Readonly<Record<Presentation, number>>,
+      presented: Object.fromEntries(presented) as Readonly<Record<PresentedHandleKind, number>>,
     };
   }
 }
 
 /** Returns the observation that a child has received a prepare or a decision as this event. Other messages are not observed. */
-export function receivedBody(event: EventObject): ObservationBody | undefined {
+export function observationOfReceivedEvent(event: EventObject): ObservationBody | undefined {
   const { type, value, verification, presented } = event as EventObject & {
     readonly value?: string;
     readonly verification?: Verification;
-    readonly presented?: Presentation;
+    readonly presented?: PresentedHandleKind;
   };
   // A message that a draft file sends to a named receiver (`sendTo`) has a placeholder as its sender. It is not the coordinator's decision or
   // prepare, even if it has that type.
-  if (hasUnnamedSender(event)) return undefined;
+  if (hasPlaceholderSender(event)) return undefined;
   if (type === 'DECISION' && (value === 'COMMIT' || value === 'ABORT')) return { type: 'decision.received', value };
   if (type !== 'PREPARE' || verification === undefined || presented === undefined) return undefined;
   // The `truth` is what a correct verification gives, whatever the child makes of the prepare.

@@ -3,14 +3,14 @@
  * so that the hot loops use only integers. An observation names the kind of party that it belongs to, its *side*, so most have one id for each
  * side.
  */
-import { BOUNDS, type Role } from '../../model/names.ts';
+import { type Role, TIME_BOUND_NAMES } from '../../model/names.ts';
 import type { ObservationBody, ObservationOf } from '../../model/observation.ts';
 import { LOG_REPLIES } from '../../model/outputs.ts';
-import { type CompiledDraft, receivedBody } from './compiled-draft.ts';
-import { ACCESSES, answerBody, invokedBody, READ } from './log-accesses.ts';
+import { type CompiledDraft, observationOfReceivedEvent } from './compiled-draft.ts';
+import { ACCESSES, observationOfLogReply, observationOfLogRequest, READ } from './log-accesses.ts';
 
 /** This is the name of the second coordinator, if a run has one. */
-export const SECOND = 'coordinator-2';
+export const SECOND_COORDINATOR_NAME = 'coordinator-2';
 
 export const SIDE = { coordinator: 0, child: 1, secondCoordinator: 2, operator: 3 } as const;
 const NO_ID = -1;
@@ -48,7 +48,7 @@ export class EngineObservationIds {
   readonly handleRevoked: number;
   readonly childRevoked: number;
   readonly stopped: number;
-  /** These observations say that a time bound has passed, in the order of `BOUNDS`. */
+  /** These observations say that a time bound has passed, in the order of `TIME_BOUND_NAMES`. */
   readonly bounds: Int32Array;
   private readonly compiled: CompiledDraft;
   /** These are tables with several dimensions, which the methods below index. */
@@ -64,7 +64,7 @@ export class EngineObservationIds {
     const forEachSide = (body: ObservationBody) =>
       Int32Array.from(ROLES, (role, side) => {
         const id = compiled.observationId(role, body, role === 'child');
-        return side === SIDE.secondCoordinator ? compiled.bySecond(id, SECOND) : id;
+        return side === SIDE.secondCoordinator ? compiled.idBySecondCoordinator(id, SECOND_COORDINATOR_NAME) : id;
       });
     const fault = (name: string) => forEachSide({ type: 'fault', fault: name });
     this.crashed = forEachSide({ type: 'crashed' });
@@ -82,23 +82,23 @@ export class EngineObservationIds {
     this.childRevoked = compiled.observationId('engine', { type: 'revoked' }, ABOUT_CHILD);
     this.stopped = compiled.observationId('engine', { type: 'stopped' }, ABOUT_CHILD);
     // The time bounds for closing a composite (`T_close`) and for collecting its votes (`T_collect`) are about no single child.
-    this.bounds = Int32Array.from(BOUNDS, (bound) =>
+    this.bounds = Int32Array.from(TIME_BOUND_NAMES, (bound) =>
       compiled.observationId('engine', { type: 'bound.passed', bound }, bound !== 'T_close' && bound !== 'T_collect'),
     );
     this.fired = Int32Array.from(compiled.timers.flatMap((timer) => [...forEachSide({ type: 'timer.fired', timer })]));
-    this.invoked = Int32Array.from(ACCESSES.flatMap((access) => [...forEachSide(invokedBody(access))]));
+    this.invoked = Int32Array.from(ACCESSES.flatMap((access) => [...forEachSide(observationOfLogRequest(access))]));
     /** A read has no reply of a write, and a write none of a read, so those combinations have no id. */
     this.answered = Int32Array.from(
       ACCESSES.flatMap((access) =>
         LOG_REPLIES.flatMap((reply) =>
           reply.startsWith('READ') === (access === READ)
-            ? [...forEachSide(answerBody(reply, access))]
+            ? [...forEachSide(observationOfLogReply(reply, access))]
             : Array<number>(SIDES).fill(NO_ID),
         ),
       ),
     );
     const arrivals = (type: string) =>
-      Int32Array.from(compiled.child.events.map(receivedBody), (body) =>
+      Int32Array.from(compiled.child.events.map(observationOfReceivedEvent), (body) =>
         body?.type === type ? compiled.observationId('child', body, ABOUT_CHILD) : NO_ID,
       );
     this.received = arrivals('decision.received');

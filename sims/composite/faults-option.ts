@@ -1,6 +1,6 @@
 /** This file reads the option `--faults` of `finality sim` for a composite, and turns it into the scenarios of the campaign. */
 import { type Parsed, parsed, refused } from '../../model/input.ts';
-import { BASE, MAIN_SCENARIOS, SCENARIOS, scenario, USUAL_WEIGHTS } from './built-in-scenarios.ts';
+import { BASE_SCENARIO, MAIN_SCENARIOS, SCENARIOS, scenario, USUAL_WEIGHTS } from './built-in-scenarios.ts';
 import { FAULTS, type FaultKey, SIMULATED_FAULTS, whyNotSimulated } from './faults.ts';
 import { type CompositeScenario, type Faults, NO_FAULTS } from './scenario.ts';
 
@@ -20,7 +20,7 @@ export function faultsFrom(text: string): Parsed<readonly CompositeScenario[]> {
   const faults: Faults = { ...NO_FAULTS };
   for (const { key } of chosen) faults[key] = weightIfNamed(key);
   const name = chosen.map((each) => each.name).join('+');
-  return parsed([{ ...BASE, name, about: 'only the faults of its name', faults }]);
+  return parsed([{ ...BASE_SCENARIO, name, about: 'only the faults of its name', faults }]);
 }
 
 /** A fault whose usual weight is 0 gets the highest weight that any built-in scenario gives it. */

@@ -20,14 +20,14 @@ export function accessIndex(access: LogAccess): number {
 }
 
 /** Returns the observation of a party that begins an access. */
-export function invokedBody(access: number): ObservationBody {
+export function observationOfLogRequest(access: number): ObservationBody {
   return access === READ
     ? { type: 'log.invoked', operation: 'read' }
     : { type: 'log.invoked', operation: 'cas', value: access === CAS_ABORT ? 'ABORT' : 'COMMIT' };
 }
 
 /** Returns the observation of a party that gets this reply to its access. */
-export function answerBody(reply: LogReply, access: number): ObservationBody {
+export function observationOfLogReply(reply: LogReply, access: number): ObservationBody {
   const operation = access === READ ? 'read' : 'cas';
   const attempted = access === CAS_ABORT ? 'ABORT' : 'COMMIT';
   switch (reply) {

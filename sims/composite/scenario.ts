@@ -7,7 +7,7 @@
 import * as z from 'zod';
 import { OPTIONAL_VERSION, withoutVersion } from '../../model/format-version.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
-import { refusedWith } from '../../model/json/schema-problems.ts';
+import { refusedWithZodIssues } from '../../model/json/schema-problems.ts';
 import { TOTAL_WEIGHT } from '../run/choices.ts';
 import { type FaultKey, SIMULATED_FAULTS } from './faults.ts';
 
@@ -84,7 +84,10 @@ export function readScenario(value: unknown): Parsed<CompositeScenario> {
   if (!content.ok) return content;
   const result = scenarioSchema.safeParse(content.value);
   if (!result.success)
-    return refusedWith(result.error.issues, '`finality list scenarios --json` prints complete scenarios to start from');
+    return refusedWithZodIssues(
+      result.error.issues,
+      '`finality list scenarios --json` prints complete scenarios to start from',
+    );
   const { faults } = result.data;
   for (const names of FAULTS_BY_CHOICE_POINT) {
     const sum = names.reduce((all, name) => all + faults[name], 0);

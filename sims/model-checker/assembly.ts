@@ -5,10 +5,10 @@
  */
 import type { CalledRoles } from '../../model/composite/called-roles.ts';
 import { placeholderMachine } from '../../model/machine/absent.ts';
-import type { RoleSource } from '../../model/machine/closed-machine.ts';
+import type { ChartOrTable } from '../../model/machine/complete-table.ts';
 import type { EventObject } from '../../model/machine/setup.ts';
 import type { Verification } from '../../model/names.ts';
-import type { CompositeMessage, Group, LogAccess, LogReply } from '../../model/outputs.ts';
+import type { ChildGroup, CompositeMessage, LogAccess, LogReply } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Observer } from './observer.ts';
 
@@ -17,11 +17,11 @@ export type MachineRole = 'head' | 'leg' | 'child' | 'log' | 'operator';
 
 export interface Assembly {
   /** Each role is given as an XState machine, or as its finished table of transitions. */
-  readonly head: RoleSource;
-  readonly leg: RoleSource;
-  readonly child: RoleSource;
-  readonly log: RoleSource;
-  readonly operator?: RoleSource;
+  readonly head: ChartOrTable;
+  readonly leg: ChartOrTable;
+  readonly child: ChartOrTable;
+  readonly log: ChartOrTable;
+  readonly operator?: ChartOrTable;
   /** Further parties that a user's draft file adds, and which the head and the children call. Only a proof has them, and adds their crashes itself. */
   readonly calledRoles?: CalledRoles;
   /** The monitors, which check every step. Without them, only the facts of states can be checked. */
@@ -53,12 +53,12 @@ export interface Assembly {
   /** After every step, a head gets the first of these events whose fact holds and that it handles, until none is left. */
   readonly triggers: readonly { readonly fact: string; readonly event: EventObject }[];
   /** Returns the groups of children whose legs receive this order from their head. */
-  readonly recipientsOf: (order: string) => readonly Group[];
+  readonly recipientsOf: (order: string) => readonly ChildGroup[];
 
   /** The global state remembers which of these were ever sent. That changes no step, and lets a proof tell more states apart. */
-  readonly remembered?: readonly Sending[];
+  readonly remembered?: readonly RememberedMessageType[];
 
-  readonly spontaneous: readonly Spontaneous[];
+  readonly spontaneous: readonly SpontaneousEvent[];
   /** How often each kind of fault may happen on one path, at all parties together. */
   readonly budgets: Readonly<Record<string, number>>;
   /** The event that a head gets first when it restarts after the composite's handle was revoked. */
@@ -82,7 +82,7 @@ export interface Assembly {
   /** The types of the messages that a draft adds. They may reach a child, even if a fault has the same name. */
   readonly addedMessages?: readonly string[];
   /** Models a faulty sink, which applies a decision for one composite to its pending act of the other composite too. */
-  readonly endsWhateverIsPending?: boolean;
+  readonly sinkMisappliesDecisions?: boolean;
 
   /**
    * How many steps an access to the log takes.
@@ -92,9 +92,9 @@ export interface Assembly {
    */
   readonly logAccess: 'atomic' | 'late' | 'split';
   /** Returns the events that an access may arrive as at the log's machine. The search tries each of them. */
-  readonly eventsAtLog: (access: LogAccess, caller: Caller, isRevoked: boolean) => readonly LogEvent[];
+  readonly eventsAtLog: (access: LogAccess, caller: LogCaller, isRevoked: boolean) => readonly LogEvent[];
   /** Returns how an access may end. The search tries each outcome. */
-  readonly outcomes: (caller: Caller, access: LogAccess) => readonly AccessOutcome[];
+  readonly outcomes: (caller: LogCaller, access: LogAccess) => readonly AccessOutcome[];
   /** Returns the reply that the caller's machine gets if no answer arrives. */
   readonly timeoutReply: (access: LogAccess) => LogReply;
   /** Whether two composites share one register of the log, as they do if they have the same id (the ambiguity AMB-22). */
@@ -105,7 +105,7 @@ export interface Assembly {
 }
 
 /** A head gives its legs an order of this type, or a child sends all children a message of this type. */
-export interface Sending {
+export interface RememberedMessageType {
   readonly by: 'head' | 'child';
   readonly type: string;
 }
@@ -119,13 +119,13 @@ export interface BusyChildrenBound {
   /** No state is expanded in which more children are busy. */
   readonly most: number;
   /** Each function describes one fault-free execution. It gives every action a delay, by the action's name, and the earliest action is taken. */
-  readonly usualCourses: readonly ((action: string) => number)[];
+  readonly faultFreeSchedules: readonly ((action: string) => number)[];
 }
 
 /** The properties of a child that never change. Children of the same kind are interchangeable. */
 export interface ChildKind {
   /** The child is `preparing` (required, and able to prepare), `unprepared` (required, but post-only) or `optional`. */
-  readonly group: Group;
+  readonly group: ChildGroup;
   /** The result of verifying the child's handle. */
   readonly verification: Verification;
   /** The composite that the child belongs to. The default is 0. */
@@ -139,20 +139,20 @@ export interface ChildKind {
 /** A fact is a named condition on all children together, such as "every child has voted yes". It holds if all of its counts do. */
 export interface Fact {
   readonly name: string;
-  readonly counts: readonly Count[];
+  readonly counts: readonly TaggedChildCount[];
 }
 
 /** A count holds if between `from` and `to` children have one of the tags, on their own state or on their leg's. */
-export interface Count {
+export interface TaggedChildCount {
   readonly tags: readonly string[];
   readonly from: number;
   readonly to: number;
   /** The groups whose children are counted. By default all children are. */
-  readonly over?: readonly Group[];
+  readonly over?: readonly ChildGroup[];
 }
 
 /** An event that no party sends, such as a crash. It may happen whenever the machine that gets it does not ignore it. */
-export interface Spontaneous {
+export interface SpontaneousEvent {
   readonly name: string;
   /** The machine to which it happens. */
   readonly at: MachineRole;
@@ -163,7 +163,7 @@ export interface Spontaneous {
   /** Restricts the event to this head and its legs. */
   readonly head?: 0 | 1;
   /** Restricts the event to the children of these groups. */
-  readonly of?: readonly Group[];
+  readonly of?: readonly ChildGroup[];
   /** The name of a fact that must hold. */
   readonly when?: string;
   /** The name of the budget that each occurrence uses. An event with a budget is a fault. */
@@ -191,7 +191,7 @@ export interface Spontaneous {
 }
 
 /** A machine that can access the log. */
-export type Caller = 'head' | 'child' | 'operator';
+export type LogCaller = 'head' | 'child' | 'operator';
 
 /** An event of the log's machine, which may depend on a fact. */
 export interface LogEvent {
@@ -213,7 +213,7 @@ export type AccessOutcome =
   'answered' | 'unreachable' | 'reply lost' | 'reply to a change lost' | 'refused without value';
 
 /** One act under one draft and within bounds. It gives an assembly for any choice of properties to check. */
-export interface Searchable {
+export interface ModelWithinBounds {
   /** The act and its bounds. They go into the id of a failure, so that failures of different searches differ. */
   readonly setting: object;
   /** The form of the setting in a failure file, if that differs. */
@@ -228,15 +228,15 @@ export interface Searchable {
   readonly onlyActingChild?: number;
 }
 
-export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, role: MachineRole): boolean =>
+export const isMachineEditedByDraft = ({ edited }: Pick<Assembly, 'edited'>, role: MachineRole): boolean =>
   edited?.includes(role) === true;
 
 /** Whether a head may crash even in a state that has no handler for a crash. */
-export const crashesAnywhere = (assembly: Pick<Assembly, 'edited'>): boolean =>
-  isEdited(assembly, 'head') || isEdited(assembly, 'leg');
+export const mayHeadCrashInAnyState = (assembly: Pick<Assembly, 'edited'>): boolean =>
+  isMachineEditedByDraft(assembly, 'head') || isMachineEditedByDraft(assembly, 'leg');
 
 /** Returns the fields of an assembly that has one head and no log. The log is then an empty machine. */
-export const withoutLog = (): Pick<
+export const assemblyFieldsWithoutLog = (): Pick<
   Assembly,
   'heads' | 'log' | 'logAccess' | 'eventsAtLog' | 'timeoutReply' | 'outcomes'
 > => ({

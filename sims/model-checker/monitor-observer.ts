@@ -7,7 +7,7 @@ import type { Role } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
 import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
-import type { Alphabet } from '../run/observations/alphabet.ts';
+import type { ObservationCodec } from '../run/observations/alphabet.ts';
 import {
   type MonitorResult,
   NOT_OBSERVED,
@@ -29,7 +29,10 @@ interface SystemObservations extends Pick<Observer, 'prologue' | 'fired'> {
  * joint monitor returns nothing: it leaves the next global state, the next local state and the verdicts (`verdict`) in its fields. Those two
  * states are what an `Observer` calls the global and the local memory.
  */
-export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fired }: SystemObservations): Observer {
+export function monitorObserver(
+  alphabet: ObservationCodec,
+  { prologue, end, roleOf, fired }: SystemObservations,
+): Observer {
   const jointMonitor = alphabet.jointMonitor;
   const observationIds = alphabet.observationIds;
 

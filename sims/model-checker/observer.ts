@@ -4,7 +4,7 @@
  * each composite has one integer for it, and so has each child.
  */
 import type { Observation, ObservationBody } from '../../model/observation.ts';
-import type { Group, LogAccess, LogReply } from '../../model/outputs.ts';
+import type { ChildGroup, LogAccess, LogReply } from '../../model/outputs.ts';
 import type { PropertySet } from '../../properties/property-set.ts';
 
 /** Stands for an observation without its time, and without the name of the child that it is about. */
@@ -87,7 +87,7 @@ export interface Observer {
   /** Returns the id of what a machine or the engine reports. `head` tells the two coordinators apart. */
   emitted(source: ObservationSource, head: number, body: ObservationBody, isAboutChild: boolean): ObservationId;
   /** Returns the id of the same observation about a child of this group. */
-  forGroup(id: ObservationId, group: Group): ObservationId;
+  forGroup(id: ObservationId, group: ChildGroup): ObservationId;
   /** Two composites may wrongly share one register of the log. This returns the id under which one observes this write of the other. */
   asForeignWrite(id: ObservationId): ObservationId;
   /**

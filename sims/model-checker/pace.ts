@@ -3,17 +3,17 @@
  * progress, and stops early if it is sent `true`), such a pass has no partial result. `PauseCounter` offers loops that pause, and
  * `runAbandoningIfInterrupted` runs a pass as `InterruptibleWork`.
  */
-import type { Progress, Slices } from './slices.ts';
+import type { InterruptibleWork, Progress } from './slices.ts';
 
 /** A pass yields at each pause, where its caller may abandon it. */
-export type Pausing<Result> = Generator<undefined, Result, undefined>;
+export type PausableWork<Result> = Generator<undefined, Result, undefined>;
 
 const ITEMS_BETWEEN_PAUSES = 4_096;
 /** After an interruption, a pass may go on for so many pauses, so that a small graph still gets its verdicts. */
 const PAUSES_OF_GRACE = 32;
 
 /** This class counts the items of all loops together, since many short loops take as long as one long loop. */
-export class Pace {
+export class PauseCounter {
   private items = 0;
 
   /** Counts one item, and says whether the loop should yield now. */
@@ -21,7 +21,7 @@ export class Pace {
     return ++this.items % ITEMS_BETWEEN_PAUSES === 0;
   }
 
-  *find(items: Int32Array, test: (item: number) => boolean): Pausing<number | undefined> {
+  *find(items: Int32Array, test: (item: number) => boolean): PausableWork<number | undefined> {
     for (let index = 0; index < items.length; index++) {
       if (test(items[index] as number)) return items[index];
       if (this.isPauseDue()) yield;
@@ -29,22 +29,22 @@ export class Pace {
     return undefined;
   }
 
-  *some(items: Int32Array, test: (item: number) => boolean): Pausing<boolean> {
+  *some(items: Int32Array, test: (item: number) => boolean): PausableWork<boolean> {
     return (yield* this.find(items, test)) !== undefined;
   }
 
-  *every(items: Int32Array, test: (item: number) => boolean): Pausing<boolean> {
+  *every(items: Int32Array, test: (item: number) => boolean): PausableWork<boolean> {
     return (yield* this.find(items, (item) => !test(item))) === undefined;
   }
 
-  *each(items: Int32Array, act: (item: number) => void): Pausing<void> {
+  *each(items: Int32Array, act: (item: number) => void): PausableWork<void> {
     for (let index = 0; index < items.length; index++) {
       act(items[index] as number);
       if (this.isPauseDue()) yield;
     }
   }
 
-  *filter(items: Int32Array, test: (item: number) => boolean): Pausing<Int32Array> {
+  *filter(items: Int32Array, test: (item: number) => boolean): PausableWork<Int32Array> {
     const kept = new Int32Array(items.length);
     let count = 0;
     yield* this.each(items, (item) => {
@@ -55,11 +55,11 @@ export class Pace {
 }
 
 /** Runs a pass, and reports `progress` at each pause. The result is undefined if an interruption has made it abandon the pass. */
-export function* unlessDropped<Result>(
-  work: Pausing<Result | undefined>,
+export function* runAbandoningIfInterrupted<Result>(
+  work: PausableWork<Result | undefined>,
   progress: Progress,
   wasInterrupted: boolean,
-): Slices<{ readonly result: Result | undefined; readonly isInterrupted: boolean }> {
+): InterruptibleWork<{ readonly result: Result | undefined; readonly isInterrupted: boolean }> {
   let isInterrupted = wasInterrupted;
   let pausesLeft = PAUSES_OF_GRACE;
   let step = work.next();

@@ -13,7 +13,7 @@ export interface Progress {
   readonly bytes: number;
 }
 
-export type Slices<Result, Report = Progress> = Generator<Report, Result, boolean | undefined>;
+export type InterruptibleWork<Result, Report = Progress> = Generator<Report, Result, boolean | undefined>;
 
 /** Runs the work to its end, and ignores its reports. */
 export function runToCompletion<Result>(slices: Generator<unknown, Result, undefined>): Result {
@@ -21,15 +21,18 @@ export function runToCompletion<Result>(slices: Generator<unknown, Result, undef
 }
 
 /** Does the same work, and converts each of its reports. */
-export function* reporting<Result, Inner, Outer>(
-  slices: Slices<Result, Inner>,
+export function* withReportsConverted<Result, Inner, Outer>(
+  slices: InterruptibleWork<Result, Inner>,
   convert: (report: Inner) => Outer,
-): Slices<Result, Outer> {
+): InterruptibleWork<Result, Outer> {
   let slice = slices.next();
   while (slice.done !== true) slice = slices.next(yield convert(slice.value));
   return slice.value;
 }
 
 /** Wraps work that reports only a count, so that it reports `Progress` under the name of a phase. */
-export const counting = <Result>(phase: string, slices: Slices<Result, number>): Slices<Result> =>
-  reporting(slices, (states) => ({ phase, states, waiting: 0, depth: 0, bytes: 0 }));
+export const withCountAsProgress = <Result>(
+  phase: string,
+  slices: InterruptibleWork<Result, number>,
+): InterruptibleWork<Result> =>
+  withReportsConverted(slices, (states) => ({ phase, states, waiting: 0, depth: 0, bytes: 0 }));

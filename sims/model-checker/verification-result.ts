@@ -6,13 +6,13 @@ import type { VerificationResult } from '../../properties/results/result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import { type FailureFile, type FoundTrace, failureOf, type ReportedFailure } from './counterexamples/failure.ts';
-import type { CheckedSystem } from './counterexamples/timeline.ts';
-import { type Closure, closureCounterexamples } from './liveness/closure.ts';
+import type { SystemWithProperties } from './counterexamples/timeline.ts';
+import { type ClosureCheckResult, closureCounterexamples } from './liveness/closure.ts';
 import type { StateSearchOptions } from './search/options.ts';
 import type { StateSearchResult } from './search/result.ts';
 import type { Reductions } from './successors/state-space.ts';
 
-export interface Verified {
+export interface VerificationOutput {
   /** What the report shows, and what `--json` prints. */
   readonly result: VerificationResult;
   /** The trace file of each failure. */
@@ -26,13 +26,13 @@ export interface Verified {
   readonly withoutEffect?: string | undefined;
 }
 
-export type Limits = Pick<StateSearchOptions, 'mostStates' | 'mostBytes'>;
+export type SearchSizeLimits = Pick<StateSearchOptions, 'mostStates' | 'mostBytes'>;
 
 /** The reason why a liveness property has no verdict if the user has turned its check off. */
-export const NO_CLOSURE = 'left out by --no-closure';
+export const CLOSURE_LEFT_OUT_REASON = 'left out by --no-closure';
 
 /** Whether the search is complete, and every required property has held. */
-export const allHold = ({ result, interrupted }: Verified): boolean =>
+export const allHold = ({ result, interrupted }: VerificationOutput): boolean =>
   !interrupted &&
   result.bounded === null &&
   result.properties.every(({ required, verdict }) => !required || verdict === 'held');
@@ -47,7 +47,7 @@ export function verdictOf(id: string, { violated, exercised, ended }: StateSearc
 /** Returns the fields of a report that describe the search itself. */
 export function searchFigures(
   searched: StateSearchResult,
-  options: Limits & Reductions & Pick<StateSearchOptions, 'order' | 'skipsSpentFaults'>,
+  options: SearchSizeLimits & Reductions & Pick<StateSearchOptions, 'order' | 'skipsSpentFaults'>,
 ) {
   const { states, edges, changingEdges, depth, bytes } = searched;
   const reductions = [
@@ -55,14 +55,14 @@ export function searchFigures(
     ...(options.deadMessages ? ['messages that no party reacts to'] : []),
     ...(options.skipsSpentFaults === true ? ['faults that leave no trace'] : []),
   ];
-  const bounded = boundedBecause(searched, options);
+  const bounded = whySearchStoppedEarly(searched, options);
   return { reductions, order: options.order, bounded, states, edges, changingEdges, depth, bytes };
 }
 
 /** Says why a search has stopped early, or returns null if it has done all that it was asked to do. */
-export function boundedBecause(
+export function whySearchStoppedEarly(
   { ended, states }: Pick<StateSearchResult, 'ended' | 'states'>,
-  { mostStates, mostBytes }: Limits,
+  { mostStates, mostBytes }: SearchSizeLimits,
 ): string | null {
   switch (ended) {
     case 'complete':
@@ -80,14 +80,14 @@ export function boundedBecause(
 }
 
 /** Says why a check of closure has no verdict, or returns null if it has one. */
-export const whyClosureIsNotJudged = ({ verdict }: Closure): string | null =>
+export const whyClosureIsNotJudged = ({ verdict }: ClosureCheckResult): string | null =>
   verdict === 'not judged' ? 'the graph of all ways has too many states to be judged' : null;
 
 /** Turns the counterexample of a liveness check, if it has one, into a failure for the report. */
 export const failuresOfClosure = (
-  system: NamedDraft & CheckedSystem,
+  system: NamedDraft & SystemWithProperties,
   property: Property,
-  closure: Closure,
+  closure: ClosureCheckResult,
 ): readonly ReportedFailure[] =>
   closureCounterexamples(closure).map(({ path, afterwards }) =>
     failureOf(system, closure.searchable, property, path, withNames(afterwards, system.names)),

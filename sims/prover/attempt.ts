@@ -4,14 +4,14 @@
  */
 import type { TablesAfterRun } from '../../model/composite/changed-transitions.ts';
 import { MachineRefused } from '../../model/machine/machine-refused.ts';
-import { counting, type Slices } from '../model-checker/slices.ts';
-import { checking } from './checker/invariant.ts';
+import { type InterruptibleWork, withCountAsProgress } from '../model-checker/slices.ts';
+import { checkingProof } from './checker/invariant.ts';
 import { type Problem, propertyIdsOf, type ViewClaim, type ViewSituation } from './problem.ts';
 import { Fixpoint } from './search/fixpoint.ts';
 import { rankingsOf } from './search/ranking.ts';
-import { BeyondViews, Moves } from './views/moves.ts';
+import { Moves, NotProvableByViews } from './views/moves.ts';
 import { viewInSituation } from './views/situations.ts';
-import { monitorsIn, type Obstacle, type View } from './views/view.ts';
+import { monitorsIn, type ProofFailure, type View } from './views/view.ts';
 import type { ViewStates } from './views/view-states.ts';
 import { viewText } from './views/view-words.ts';
 
@@ -28,7 +28,7 @@ export interface Unproved {
 }
 
 /** A report sums an invariant up as the states that a child can have under each circumstance, such as "log ABORT". */
-export type Summary = (states: ViewStates, view: View) => readonly [circumstance: string, childState: string];
+export type ViewSummarizer = (states: ViewStates, view: View) => readonly [circumstance: string, childState: string];
 
 export interface Attempt {
   /** Every wanted property of the problems that is not in this map is proved. */
@@ -44,12 +44,12 @@ export interface Attempt {
 }
 
 /** Tries to prove the properties whose ids are `wanted`. A caller that sends `true` back interrupts it, and the rest stays unproved. */
-export function* attempting(
+export function* attemptingProofs(
   settings: readonly ProofSetting[],
   wanted: readonly string[],
   maxViews: number,
-  summarize?: Summary,
-): Slices<Attempt> {
+  summarize?: ViewSummarizer,
+): InterruptibleWork<Attempt> {
   const attempt: Attempt = {
     unproved: new Map(),
     exercised: new Set(),
@@ -64,7 +64,9 @@ export function* attempting(
     for (const [index, problem] of problems.entries())
       for (let open = restricted(problem, isOpen); propertyIdsOf(open).length > 0; open = restricted(problem, isOpen)) {
         const moves = new Moves(open);
-        const outcome: Solution = isInterrupted ? 'interrupted' : yield* counting(name, solvingProblem(moves, maxViews));
+        const outcome: Solution = isInterrupted
+          ? 'interrupted'
+          : yield* withCountAsProgress(name, solvingProblem(moves, maxViews));
         if (outcome instanceof Fixpoint) {
           attempt.viewCounts.set(name, (attempt.viewCounts.get(name) ?? 0) + outcome.views.length);
           attempt.tables.push(moves.states.machines);
@@ -74,7 +76,7 @@ export function* attempting(
           break;
         }
         isInterrupted = outcome === 'interrupted';
-        const { ids, view, why }: Obstacle =
+        const { ids, view, why }: ProofFailure =
           outcome === 'interrupted' ? { ids: propertyIdsOf(open), why: 'the proof was interrupted' } : outcome;
         const unproved = {
           why: `with ${name}, ${why}`,
@@ -97,19 +99,19 @@ function restricted(problem: Problem, isKept: (property: { readonly id: string }
   };
 }
 
-type Solution = Fixpoint | Obstacle | 'interrupted';
+type Solution = Fixpoint | ProofFailure | 'interrupted';
 
 /**
  * Solves one problem. It returns an invariant (`Fixpoint`) only after the checker has confirmed it. A `ProofFailure` says which properties have
  * failed, why, and in which view. The generator yields a count of views.
  */
-function* solvingProblem(moves: Moves, maxViews: number): Slices<Solution, number> {
+function* solvingProblem(moves: Moves, maxViews: number): InterruptibleWork<Solution, number> {
   const ids = propertyIdsOf(moves.problem);
   const { exclusions = [], goal } = moves.problem;
   if ((yield 0) === true) return 'interrupted';
   try {
     const fixpoint = new Fixpoint(moves);
-    const end = yield* fixpoint.growing(maxViews);
+    const end = yield* fixpoint.growingUntilClosed(maxViews);
     if (end === 'too many')
       return { ids, why: `there are more than ${maxViews} views: give prove a higher --max-views, or fewer faults` };
     if (end !== 'closed') return end;
@@ -119,11 +121,12 @@ function* solvingProblem(moves: Moves, maxViews: number): Slices<Solution, numbe
     }
     const rankings = goal === undefined ? undefined : rankingsOf(moves, fixpoint, goal);
     if (rankings !== undefined && 'why' in rankings) return rankings;
-    for (const checked of checking(moves, fixpoint.views, rankings)) if ((yield checked) === true) return 'interrupted';
+    for (const checked of checkingProof(moves, fixpoint.views, rankings))
+      if ((yield checked) === true) return 'interrupted';
     return fixpoint;
   } catch (error) {
     // A view may be unreachable, so a machine that fails in one has no mistake yet.
-    if (error instanceof BeyondViews || error instanceof MachineRefused) return { ids, why: error.message };
+    if (error instanceof NotProvableByViews || error instanceof MachineRefused) return { ids, why: error.message };
     throw error;
   }
 }
@@ -152,7 +155,7 @@ function addToSummary(
   summary: Attempt['summary'],
   states: ViewStates,
   views: readonly View[],
-  summarize: Summary,
+  summarize: ViewSummarizer,
 ): void {
   const pairOf = ({ heads, shared, local }: View): number =>
     (states.problem.ghost === undefined ? heads : shared) * states.locals.values.length + local;

@@ -4,9 +4,9 @@
  */
 import type { ReportedFailure } from '../model-checker/counterexamples/failure.ts';
 import { sampledFailure } from '../model-checker/counterexamples/sampled-failure.ts';
-import { counting, type Slices } from '../model-checker/slices.ts';
+import { type InterruptibleWork, withCountAsProgress } from '../model-checker/slices.ts';
 import type { CampaignPlan } from '../run/campaign/campaign.ts';
-import { type SamplePart, sampling } from '../run/campaign/sample.ts';
+import { makingSampleRuns, type SamplePart } from '../run/campaign/sample.ts';
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { AnyScenario, System } from '../system.ts';
 
@@ -17,7 +17,7 @@ export interface CrossChecked {
 }
 
 /** A cross-check makes about so many runs, divided evenly among its plans. */
-export type CrossCheck = (runs: number) => Slices<CrossChecked>;
+export type CrossCheck = (runs: number) => InterruptibleWork<CrossChecked>;
 
 /** A plan has an act and its scenarios. `unclaimed` lists the properties that need not hold for that act. */
 type CrossCheckPlan<Act, Scenario extends AnyScenario> = Omit<CampaignPlan<Act, Scenario>, 'seed'> &
@@ -35,7 +35,7 @@ export function crossCheckOf<Act, Scenario extends AnyScenario>(
       unclaimed,
       runs: Math.ceil(runs / plans.length),
     }));
-    const sample = yield* counting('seeded runs', sampling(system, parts));
+    const sample = yield* withCountAsProgress('seeded runs', makingSampleRuns(system, parts));
     return {
       runs: sample.runs,
       violated: new Map([...sample.violated].map(([id, run]) => [id, sampledFailure(system, run, traced)])),

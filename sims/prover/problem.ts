@@ -2,7 +2,7 @@
  * A problem is the input of one proof: a model, and the properties to prove of it for any number of children. A property is given in one
  * of four forms, which are a monitor, a claim, an exclusion or a goal.
  */
-import type { Group } from '../../model/outputs.ts';
+import type { ChildGroup } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Assembly, ChildKind } from '../model-checker/assembly.ts';
 
@@ -35,7 +35,7 @@ export interface Problem {
 /** A child matches if it is in one of the groups, and if its state or its leg's state has one of the tags. */
 export interface ChildPattern {
   /** A child's group is `preparing` (required, and able to prepare), `unprepared` (required, but post-only) or `optional`. */
-  readonly groups: readonly Group[];
+  readonly groups: readonly ChildGroup[];
   readonly tags: readonly string[];
   /** The child must have none of the tags instead. */
   readonly lacksTags?: true;
@@ -52,7 +52,7 @@ export interface FactCondition {
 }
 
 /** These are the ghost's global state, its local state for a view's child, and that child's group. */
-export type GhostState = readonly [global: unknown, local: unknown, group: Group];
+export type GhostState = readonly [global: unknown, local: unknown, group: ChildGroup];
 
 /** A claim is a safety property that holds if `holds` is true in every view. */
 export interface ViewClaim {

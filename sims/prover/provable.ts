@@ -5,13 +5,13 @@
 
 import type { Property } from '../../properties/property.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
-import type { ProofSetting, Summary, Unproved } from './attempt.ts';
+import type { ProofSetting, Unproved, ViewSummarizer } from './attempt.ts';
 import type { CrossCheck } from './cross-check.ts';
 import { propertyIdsOf } from './problem.ts';
 import type { BoundedSearch, refuting } from './refutation.ts';
 
 /** A system describes one draft to the prover in this form. A draft is one version of a model's rules. */
-export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
+export interface ProverInput extends Pick<ProofResult, 'subject' | 'assumptions'> {
   /** The system has the draft's name and all its properties. */
   readonly system: Parameters<typeof refuting>[0];
   /**
@@ -26,7 +26,7 @@ export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
   /** These are the names of the properties that a user's draft file adds. They are all left to `verify`. */
   readonly own: readonly string[];
   /** Puts a view into words for the report's summary of the invariant. */
-  readonly summarize: Summary;
+  readonly summarize: ViewSummarizer;
   /** These are the rounds of bounded searches for a counterexample, from the smallest to the largest. */
   readonly searches: readonly (readonly BoundedSearch[])[];
   /** This search for counterexamples takes the place of `searches` if another engine runs the draft. */
@@ -38,11 +38,11 @@ export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
 }
 
 /** Returns the settings in which no problem has the property with this id. */
-export const settingsWithout = ({ settings }: Pick<Provable, 'settings'>, id: string): readonly ProofSetting[] =>
+export const settingsWithout = ({ settings }: Pick<ProverInput, 'settings'>, id: string): readonly ProofSetting[] =>
   settings.filter(({ problems }) => !problems.flatMap(propertyIdsOf).includes(id));
 
-export const isBeyondViews = ({ beyond }: Pick<Provable, 'beyond'>, id: string): boolean =>
+export const isNotProvableByViews = ({ beyond }: Pick<ProverInput, 'beyond'>, id: string): boolean =>
   beyond !== undefined && (beyond.only?.includes(id) ?? true);
 
-export const isAttempted = (provable: Pick<Provable, 'settings'>, id: string): boolean =>
+export const isAttempted = (provable: Pick<ProverInput, 'settings'>, id: string): boolean =>
   settingsWithout(provable, id).length < provable.settings.length;

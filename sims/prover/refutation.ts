@@ -3,12 +3,12 @@
  * only the model checker can show a violation. It searches with a few children and faults, in rounds of growing size.
  */
 import type { Property } from '../../properties/property.ts';
-import type { Searchable } from '../model-checker/assembly.ts';
+import type { ModelWithinBounds } from '../model-checker/assembly.ts';
 import { failureOf, type ReportedFailure } from '../model-checker/counterexamples/failure.ts';
 import { checkingClosure } from '../model-checker/liveness/closure.ts';
 import type { Fairness } from '../model-checker/liveness/fairness.ts';
 import { PLAIN_SEARCH } from '../model-checker/search/options.ts';
-import type { Slices } from '../model-checker/slices.ts';
+import type { InterruptibleWork } from '../model-checker/slices.ts';
 import { findingShortestPaths } from '../model-checker/verification.ts';
 import { failuresOfClosure } from '../model-checker/verification-result.ts';
 
@@ -16,7 +16,7 @@ export interface BoundedSearch {
   /** The name gives the search's bounds as options of `finality verify`. */
   readonly name: string;
   /** This is the model within those bounds. */
-  readonly searched: Searchable;
+  readonly searched: ModelWithinBounds;
   /** Liveness is checked under these assumptions. Without them, it is not checked in this search. */
   readonly fairness?: Fairness;
 }
@@ -35,7 +35,7 @@ export function* refuting(
   system: Parameters<typeof failureOf>[0],
   properties: readonly Property[],
   rounds: readonly (readonly BoundedSearch[])[],
-): Slices<ReadonlyMap<string, ReportedFailure>> {
+): InterruptibleWork<ReadonlyMap<string, ReportedFailure>> {
   const found = new Map<string, ReportedFailure>();
   for (const round of rounds) {
     if (properties.every(({ id }) => found.has(id))) break;

@@ -65,7 +65,7 @@ export class SeededChoices implements Choices {
       sequence[name] = choices;
       choices.push(this.values[index] as number);
     }
-    return trimmed(sequence);
+    return canonicalChoiceSequence(sequence);
   }
 }
 
@@ -105,12 +105,12 @@ export class ReplayedChoices implements Choices {
     for (const [point, choices] of this.choicesByPoint.entries())
       if (choices.length > 0 && this.picksByPoint[point] !== 0)
         read.push([pointNames[point] as string, choices.slice(0, this.picksByPoint[point])]);
-    return trimmed(Object.fromEntries(read));
+    return canonicalChoiceSequence(Object.fromEntries(read));
   }
 }
 
 /** Returns the canonical form of a sequence, which has no trailing zeros and no empty lists, and whose points are sorted by name. */
-export function trimmed(sequence: ChoiceSequence): ChoiceSequence {
+export function canonicalChoiceSequence(sequence: ChoiceSequence): ChoiceSequence {
   const entries = Object.entries(sequence)
     .map(([point, choices]): [string, readonly number[]] => {
       let end = choices.length;

@@ -45,7 +45,7 @@ export class Counters {
   }
 
   /** Returns the array in which a run counts these joint verdicts, each at its index. */
-  forEffects(jointVerdicts: readonly JointVerdict[]): Float64Array {
+  countsOfJointVerdicts(jointVerdicts: readonly JointVerdict[]): Float64Array {
     if (jointVerdicts !== this.jointVerdicts || jointVerdicts.length > this.verdictCounts.length) {
       this.addVerdictCounts();
       this.jointVerdicts = jointVerdicts;
@@ -67,7 +67,7 @@ export class Counters {
   }
 
   /** Returns the counts of observations, grown so that they have room for `count` different ids. */
-  forObservations(count: number): Float64Array {
+  countsOfObservations(count: number): Float64Array {
     if (count > this.timesObserved.length) {
       const grown = new Float64Array(count * 2);
       grown.set(this.timesObserved);

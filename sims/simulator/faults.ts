@@ -33,8 +33,8 @@ export type Crash = Readonly<{ fault: 'crash'; forMs: number }>;
 export type Delay = Readonly<{ delayMs: number }>;
 
 /** These two return the names of the points for the messages on a link, and for the end of a party's reaction, where the party may crash. */
-export const messageOn = (link: string): string => `message ${link}`;
-export const stepOf = (party: string): string => `step of ${party}`;
+export const messageFaultPointName = (link: string): string => `message ${link}`;
+export const crashFaultPointName = (party: string): string => `step of ${party}`;
 
 /** This class answers by a lookup. It returns the fault that a plan has for the `nth` time that the run passes a point, counted from 1. */
 export class PlannedFaults implements Faults {

@@ -59,14 +59,14 @@ export interface PlannableSimulation extends Simulation {
 }
 
 /** This is a plan that is ready to run once. Plans with the same settings share their simulation. */
-export interface Script {
+export interface PreparedFaultPlan {
   readonly simulation: PlannableSimulation;
   readonly faults: Faults;
 }
 
 export interface PlanLanguage<Entry> {
   readonly kinds: readonly EntryKind[];
-  scriptOf(plan: readonly Entry[]): Script;
+  scriptOf(plan: readonly Entry[]): PreparedFaultPlan;
 }
 
 const listed = (values: readonly Value[]): string => values.map((value) => JSON.stringify(value)).join(', ');
@@ -84,10 +84,11 @@ export const wholeNumber = (least: number, most: number, drawn: readonly number[
   expected: `a whole number from ${least} to ${most}`,
 });
 
-export const oneTo = (last: number): readonly number[] => Array.from({ length: last }, (_, index) => index + 1);
+export const integersFromOneTo = (last: number): readonly number[] =>
+  Array.from({ length: last }, (_, index) => index + 1);
 
 /** Returns a field that counts passes of a fault point, as in "the second message on a link". It is drawn from 1 to `lastDrawn`. */
-export const ordinal = (lastDrawn: number): Field => wholeNumber(1, 1_000, oneTo(lastDrawn));
+export const ordinalField = (lastDrawn: number): Field => wholeNumber(1, 1_000, integersFromOneTo(lastDrawn));
 
 export function readFaultPlan<Entry>({ kinds }: PlanLanguage<Entry>, plan: unknown): Parsed<readonly Entry[]> {
   if (!Array.isArray(plan))

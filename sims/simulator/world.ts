@@ -28,13 +28,13 @@ export interface Protocol<Machine extends Actor, OwnEvent> {
   onRestart(party: Machine['party']): void;
   onEvent(event: OwnEvent): void;
   /** The network has lost or duplicated this message, or a partition has begun with it. */
-  onNetworkFault(fault: VisibleFault, link: Link<Machine>, message: MachineEvent): void;
+  onNetworkFault(fault: RecordedNetworkFault, link: Link<Machine>, message: MachineEvent): void;
   /** The world calls this when nothing but retries is left. The run ends, unless this changes something and returns true. */
   goesOnAtStandstill?(): boolean;
 }
 
 /** The protocol is told of these faults, so that it can record them. A delay is not recorded. */
-export type VisibleFault = Exclude<NetworkFault['fault'], 'message delayed'>;
+export type RecordedNetworkFault = Exclude<NetworkFault['fault'], 'message delayed'>;
 
 /** Times are in ms. */
 export interface WorldRules {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { testCommand } from '../../bin/commands/test.ts';
-import { helpFor, isShown } from '../../bin/commands/test-help.ts';
+import { helpFor, isShownInHelp } from '../../bin/commands/test-help.ts';
 import { COMMANDS, TASKS } from '../../bin/options/command-list.ts';
 import { TESTERS } from '../../runs/library/testers.ts';
 import { VERSION } from '../../runs/version.ts';
@@ -48,7 +48,7 @@ describe('finality', () => {
 
   it('test ROLE --help has only the options of that role, and each option is in some help', () => {
     const command = testCommand();
-    const shownFor = (role?: string) => command.options.filter((each) => isShown(role, each));
+    const shownFor = (role?: string) => command.options.filter((each) => isShownInHelp(role, each));
     const rolesWith = (flag: string) =>
       TESTERS.map(({ name }) => name).filter((role) => shownFor(role).some(({ long }) => long === flag));
     expect(['--workflow', '--standby', '--card-key', '--as', '--real-time'].map(rolesWith)).toEqual([

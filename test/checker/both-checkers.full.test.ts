@@ -12,7 +12,7 @@ import { InputError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { checkingClosure } from '../../sims/model-checker/liveness/closure.ts';
 import { PLAIN_SEARCH } from '../../sims/model-checker/search/options.ts';
-import { exploring } from '../../sims/model-checker/search/search.ts';
+import { searchingStates } from '../../sims/model-checker/search/search.ts';
 import { runToCompletion } from '../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../sims/model-checker/successors/state-space.ts';
 import { plainAct, searchableComposite } from '../../sims/systems/composite/model-checked/searchable.ts';
@@ -38,7 +38,7 @@ function refutedBySearch(draft: Draft, claims: readonly string[]): readonly stri
   const settings = [searched(1, ASSUMED, 'split'), searched(2, 'usual'), searched(2, OF_A_CHILD)];
   const unsafe = (safety.length === 0 ? [] : settings).flatMap((setting) => {
     const space = new StateSpace(setting.assembly(safety), { deadMessages: true });
-    return runToCompletion(exploring(space, { ...PLAIN_SEARCH, symmetry: true, mostStates: 10_000 })).violated;
+    return runToCompletion(searchingStates(space, { ...PLAIN_SEARCH, symmetry: true, mostStates: 10_000 })).violated;
   });
   const staysOpenUnder = (faults: string): boolean =>
     runToCompletion(checkingClosure([searched(1, faults)], property('T2'), 10_000)).verdict === 'violated';

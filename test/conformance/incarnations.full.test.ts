@@ -8,7 +8,7 @@ import { Incarnations } from '../../conformance/harness/process/incarnations.ts'
 import { httpTarget } from '../../conformance/harness/process/targets/http.ts';
 import { inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
 import type { Target } from '../../conformance/harness/process/targets/target.ts';
-import { type Answered, OutlivingServer } from '../../conformance/harness/process/wire/outliving-server.ts';
+import { CrashSurvivingServer, type ResponseWriter } from '../../conformance/harness/process/wire/outliving-server.ts';
 import { SAGA_CONTRACT, type SagaMethods } from '../../extras/sagas/conformance/contract/methods.ts';
 import { freePort } from '../free-port.ts';
 
@@ -24,7 +24,7 @@ createServer(async (request, response) => {
 }).listen(Number(port), '127.0.0.1');
 `;
 
-class Service extends OutlivingServer {
+class Service extends CrashSurvivingServer {
   calls = 0;
   onCall = (): void => {};
 
@@ -32,7 +32,7 @@ class Service extends OutlivingServer {
     return this.base;
   }
 
-  protected answer(_: IncomingMessage): Promise<Answered> {
+  protected answer(_: IncomingMessage): Promise<ResponseWriter> {
     this.calls++;
     this.onCall();
     return Promise.resolve((response) => void response.end());
@@ -74,14 +74,14 @@ function livesOf(target: Target): Incarnations<SagaMethods> {
 
 test('gets an answer at its first start, and after it was killed', async () => {
   expect(await lives.start(0)).toMatchObject({ orchestrator: { name: 'n' } });
-  lives.pullPlug();
+  lives.killAtOnce();
   expect(await lives.start(0)).toMatchObject({ orchestrator: { name: 'n' } });
   expect(service.calls).toBe(2);
 });
 
 test('can be killed at such a call, and is started again', async () => {
   service.onCall = () => {
-    if (service.calls === 1) lives.pullPlug();
+    if (service.calls === 1) lives.killAtOnce();
   };
   expect(await lives.start(0)).toBeUndefined();
   expect(await lives.start(0)).toMatchObject({ orchestrator: { name: 'n' } });
@@ -95,7 +95,7 @@ test('has no effect with calls that were under way when it was killed, also if i
   await (await fetch(service.url)).text();
   const underWay = Array.from({ length: 3 }, () => fetch(service.url, { method: 'POST', body: '{}' }));
   const ended = Promise.allSettled(underWay);
-  lives.pullPlug();
+  lives.killAtOnce();
   await lives.start(0);
   expect((await ended).map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
   expect(service.calls).toBe(1);

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import { packaged } from '../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../runs/inputs/examples.ts';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
 
@@ -13,7 +13,7 @@ const { finality, written, path, remove } = folder();
 afterAll(remove);
 
 const input = (name: string) => fileURLToPath(new URL(`author/${name}`, import.meta.url));
-const example = (name: string) => packaged(`examples/drafts/${name}.ts`);
+const example = (name: string) => pathInPackage(`examples/drafts/${name}.ts`);
 const words = (line: string) => line.split(' ').filter(Boolean);
 const compare = (draft: string, more = '', baseline = 'reference') =>
   finality(['compare', baseline, draft, '--workers', '1', ...words(more)]);
@@ -133,7 +133,7 @@ test.each([
 test('the delegation gate is compared in the same way', () => {
   const { code, out, err } = compare(
     input('timer-writes-off.ts'),
-    `--on ${packaged('examples/a2a/hotel.task.json')}`,
+    `--on ${pathInPackage('examples/a2a/hotel.task.json')}`,
     'gate-reference',
   );
   expect([code, verdictsIn(out).slice(0, 3)]).toEqual([1, Array(3).fill('broken')]);
@@ -174,7 +174,8 @@ test('the rules of the delegation gate are listed like the others', () => {
 });
 
 test("the review's run for A6 comes after a COMMIT", () => {
-  const [question] = /\(AMB-19\)\n.*?\n##/s.exec(readFileSync(packaged('docs/generated/findings.md'), 'utf8')) ?? [];
+  const [question] =
+    /\(AMB-19\)\n.*?\n##/s.exec(readFileSync(pathInPackage('docs/generated/findings.md'), 'utf8')) ?? [];
   expect(question).toMatch(/writes COMMIT: won.*`Abort\(C\)` demands no release/s);
 });
 
@@ -202,7 +203,7 @@ test('a draft that builds alternatives with one function is refused for the one 
 });
 
 test('a protocol with a harmless further argument passes only once its warning is accepted', () => {
-  const trip = readFileSync(packaged('examples/protocols/trip.ts'), 'utf8').replace(
+  const trip = readFileSync(pathInPackage('examples/protocols/trip.ts'), 'utf8').replace(
     "some('booked')",
     "some('booked', 'a supplier has booked')",
   );

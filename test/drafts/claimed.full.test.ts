@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { packaged } from '../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../runs/inputs/examples.ts';
 import { folder } from '../bin/folder.ts';
 import { KNOWN } from '../known.ts';
 
@@ -55,7 +55,7 @@ test('a spare transition leaves the draft undecided, and every "proved" names it
 });
 
 test('a gate that accepts an unsigned acknowledgment breaks the claim about a signed one', KNOWN, () => {
-  const task = packaged('examples/a2a/hotel.task.json');
+  const task = pathInPackage('examples/a2a/hotel.task.json');
   const { code, out } = run(`compare gate-reference gate-reference+evidence_binding=as_coded --on ${task} --workers 1`);
   expect([code, out]).toEqual([1, expect.stringMatching(/^broken +The delegation gate/m)]);
 });
@@ -88,7 +88,7 @@ describe('the messages that a draft adds', () => {
 });
 
 test('the properties that a file adds are left out of the comparison of proofs', () => {
-  const { code, out } = run(`compare reference ${packaged('examples/drafts/own-properties.ts')} --allow none`);
+  const { code, out } = run(`compare reference ${pathInPackage('examples/drafts/own-properties.ts')} --allow none`);
   // Without a fault no child enters HOLD.
   expect([code, out]).toEqual([2, expect.stringMatching(/NOT\s+JUDGED\s+by\s+leaves/)]);
 });

@@ -8,7 +8,7 @@ import { answerClaims } from '../../runs/authors/claims/claims.ts';
 import { compositePlan } from '../../runs/authors/comparison/composite-plan.ts';
 import { GENERIC_SEARCHES } from '../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
-import { packaged, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../runs/inputs/examples.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { proofOf } from '../../runs/library/prove.ts';
 import { verificationOf } from '../../runs/library/verify.ts';
@@ -18,10 +18,10 @@ import { sampleOf } from '../search.ts';
 const allow = 'log-outage';
 const maxStates = 40_000;
 const THEOREMS = Object.values(COMPOSITE_THEOREMS);
-const FILES = readdirSync(packaged('examples/drafts')).filter((file) => file.endsWith('.ts'));
+const FILES = readdirSync(pathInPackage('examples/drafts')).filter((file) => file.endsWith('.ts'));
 
 test.each(sampleOf(FILES, 6))('%s', async (file) => {
-  const { default: draft } = await import(packaged(`examples/drafts/${file}`));
+  const { default: draft } = await import(pathInPackage(`examples/drafts/${file}`));
   const changed = draftFrom(file, draft);
   const allowed = boundsFrom({ allow, composites: 1, logAccess: 'atomic' }, changed);
   const options = {
@@ -40,7 +40,7 @@ test.each(sampleOf(FILES, 6))('%s', async (file) => {
   const answers = await answerClaims(plan.claims, options);
   expect(answers.map(({ claim }) => claim).sort()).toEqual(THEOREMS.map(({ name }) => name).sort());
 
-  const verified = await verificationOf(STRICT_EXAMPLE, {
+  const verified = await verificationOf(STRICT_EXAMPLE_PATH, {
     draft,
     allow,
     children: 2,

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { assign } from 'xstate';
 import { always, branchesOf, outputs, prove, simulate, verify } from '../../index.ts';
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
-import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../runs/inputs/examples.ts';
 import { type AnyStates, type Edit, edited } from './edited.ts';
 
 const { call, observe, send, start, tell } = outputs;
@@ -23,11 +23,11 @@ const proved = async (draft: DraftDefinition, id: string, allow: string) =>
   verdictIn(await prove({ draft, allow, runs: 0 }), id);
 const searched = async (draft: DraftDefinition, id: string, allow: string, children = 2) =>
   verdictIn(
-    await verify(STRICT_EXAMPLE, { draft, allow, children, runs: 0, proofs: false, liveness: id === 'T2' }),
+    await verify(STRICT_EXAMPLE_PATH, { draft, allow, children, runs: 0, proofs: false, liveness: id === 'T2' }),
     id,
   );
 const simulated = async (draft: DraftDefinition, id: string, faults: string) =>
-  verdictIn(await simulate(STRICT_EXAMPLE, { draft, faults, runs: 400, workers: 1 }), id);
+  verdictIn(await simulate(STRICT_EXAMPLE_PATH, { draft, faults, runs: 400, workers: 1 }), id);
 
 const withCount = (retry: number) => ({ retry });
 
@@ -248,6 +248,7 @@ test('a head that tells its legs CRASH without a crash makes old votes count aga
       Object.assign(COLLECTING.on, { 'TIMER.resend': { actions: [tell('CRASH'), tell('ASK')] } }),
   });
   const states = async (deadMessages: boolean) =>
-    (await verify(STRICT_EXAMPLE, { draft, allow: 'refusal', children: 1, runs: 0, deadMessages })).result.coverage;
+    (await verify(STRICT_EXAMPLE_PATH, { draft, allow: 'refusal', children: 1, runs: 0, deadMessages })).result
+      .coverage;
   expect(await states(true)).toEqual(await states(false));
 });

@@ -9,7 +9,7 @@ import { NO_SAGA_FAULTS } from '../../extras/sagas/system/bounds.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
 import { searchDraft } from '../../runs/authors/search/search.ts';
 import { EVERY_KIND_OF_STEP } from '../../runs/extras/sagas/settings.ts';
-import { detailsOf } from '../../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../../runs/fast-check/details.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import timerWritesOff from './author/timer-writes-off.ts';
 
@@ -29,7 +29,9 @@ describe("a timer that takes the transition of a person's write-off", () => {
   test('fails under fault plans', async () => {
     const { plans, run } = taskModel(TASK, { draft });
     const property = fc.property(plans, (plan) => run(plan).assertHolds('GATE-TIMEOUT'));
-    expect(String((await detailsOf(property, { numRuns: 500 })).errorInstance)).toContain('GATE-TIMEOUT is violated');
+    expect(String((await checkWithoutThrowing(property, { numRuns: 500 })).errorInstance)).toContain(
+      'GATE-TIMEOUT is violated',
+    );
   });
 });
 

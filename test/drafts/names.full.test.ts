@@ -7,10 +7,10 @@ import { describe, expect, test } from 'vitest';
 import * as xstate from 'xstate';
 import * as finality from '../../index.ts';
 import { type Draft, REFERENCE } from '../../model/composite/draft.ts';
-import { MACHINE_BUILDERS, MACHINES } from '../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINE_KINDS } from '../../model/composite/machines.ts';
 import { STATE_NAMES } from '../../model/composite/state-names.ts';
 import type { Parsed } from '../../model/input.ts';
-import { type NewState, statesIn } from '../../model/machine/redraw.ts';
+import { type ChartStateConfig, statesWithPathsIn } from '../../model/machine/redraw.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { NOTICES } from '../../runs/notices.ts';
 import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
@@ -235,8 +235,10 @@ test('renaming one use of a name never turns a red draft green', async () => {
 test('the types of redraw name the states of the charts', () => {
   const paths = (names: object, above = ''): readonly string[] =>
     Object.entries(names).flatMap(([name, inside]) => [`${above}${name}`, ...paths(inside, `${above}${name}.`)]);
-  for (const kind of MACHINES) {
-    const states = [...statesIn(MACHINE_BUILDERS[kind](REFERENCE.rules).machine.config as NewState)].slice(1);
+  for (const kind of MACHINE_KINDS) {
+    const states = [
+      ...statesWithPathsIn(MACHINE_BUILDERS[kind](REFERENCE.rules).machine.config as ChartStateConfig),
+    ].slice(1);
     expect(paths(STATE_NAMES[kind])).toEqual(states.map(([, path]) => path.join('.')));
   }
 });

@@ -9,7 +9,7 @@ import { createMachine } from 'xstate';
 import { always, defineDraft, messages, outputs, replay, simulate, verify } from '../../index.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
-import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../runs/inputs/examples.ts';
 import { COMMAND } from '../command.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'finality-open-draft-'));
@@ -26,14 +26,14 @@ describe("a property of one's own that the reference does not keep", () => {
   });
 
   test('is found by verify beside the properties of the tuned engine, and is replayed', async () => {
-    const { result, failures } = await verify(STRICT_EXAMPLE, { draft, children: 2, allow: 'none', runs: 400 });
+    const { result, failures } = await verify(STRICT_EXAMPLE_PATH, { draft, children: 2, allow: 'none', runs: 400 });
     const verdicts = Object.fromEntries(result.properties.map(({ property, verdict }) => [property, verdict]));
     expect(verdicts).toMatchObject({ steady: 'violated', T1: 'held', TB: 'held' });
     expect((await replay(failures[0] as object, { draft })).result.verdict).toBe('STILL FAILS');
   });
 
   test('is found by sim, and is replayed', async () => {
-    const { failures } = await simulate(STRICT_EXAMPLE, { draft, runs: 60 });
+    const { failures } = await simulate(STRICT_EXAMPLE_PATH, { draft, runs: 60 });
     expect(failures.map(({ property }) => property)).toEqual(['steady']);
     expect((await replay(failures[0] as object, { draft })).result.verdict).toBe('STILL FAILS');
   });
@@ -104,6 +104,6 @@ describe('a name that nothing would play is refused in a draft with roles', () =
       extends: 'reference',
       properties: { p: always(({ child }) => !child[0]?.matches('RELEASD')) },
     });
-    await expect(simulate(STRICT_EXAMPLE, { draft, runs: 1 })).rejects.toThrow(/"RELEASED"/);
+    await expect(simulate(STRICT_EXAMPLE_PATH, { draft, runs: 1 })).rejects.toThrow(/"RELEASED"/);
   });
 });

@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import { packaged } from '../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../runs/inputs/examples.ts';
 import { folder } from '../bin/folder.ts';
 
 const { finality, written, remove } = folder();
 afterAll(remove);
 
 const input = (name: string): string => fileURLToPath(new URL(`author/${name}.ts`, import.meta.url));
-const TASK = packaged('examples/a2a/hotel.task.json');
+const TASK = pathInPackage('examples/a2a/hotel.task.json');
 const compare = (...words: readonly string[]) => finality(['compare', ...words, '--workers', '1']);
 /** Below the default of `--max-states`, the proofs of the other rules are not compared. */
 const withoutFaults = (draft: string, ...more: readonly string[]) =>
@@ -55,7 +55,7 @@ describe('the line on repairs', () => {
   });
 
   test('blames no repair for a change that the usual faults break anyway', () => {
-    expect(repairsOf(packaged('examples/drafts/hold-escalation-releases.ts'))).toMatchObject({
+    expect(repairsOf(pathInPackage('examples/drafts/hold-escalation-releases.ts'))).toMatchObject({
       verdict: 'undecided',
       detail: expect.stringContaining('even with all repairs'),
     });

@@ -1,7 +1,7 @@
 /** Foreign text in a message: whole if it is short, and never cut within a word, which may be a secret. */
 import { expect, test } from 'vitest';
 import { excerpt, MAX_EXCERPT } from '../../model/excerpt.ts';
-import { concealing } from '../../runs/secrets.ts';
+import { createSecretHider } from '../../runs/secrets.ts';
 
 const SECRET = 'QRSTUVWXYZ0123456789';
 
@@ -11,7 +11,7 @@ test('a text within the limit stays whole', () => {
 });
 
 test('no part of a secret is shown, wherever the limit falls in it', () => {
-  const conceal = concealing([], { MY_TOKEN: SECRET });
+  const conceal = createSecretHider([], { MY_TOKEN: SECRET });
   for (let before = MAX_EXCERPT - SECRET.length - 2; before <= MAX_EXCERPT; before++)
     expect(conceal(excerpt(`${'x'.repeat(before)} ${SECRET} and more`))).toMatch(
       /^[x *]* \(and \d+ more characters\)$/,

@@ -59,7 +59,7 @@ test.each([
   ['the gate', delegatorMachine(GATE_FAMILY.reference.rules, ANY_TASK)],
 ])('%s does on a live actor what its table says, in every transition', (_, role) => {
   const table = new MachineTable(role);
-  const everyTransition = table.closed().rows.map(([row]) => row);
+  const everyTransition = table.toCompleteTable().rows.map(([row]) => row);
   expect(compare(role, table)).toEqual({ taken: everyTransition, different: [] });
 });
 

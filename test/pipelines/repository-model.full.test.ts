@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { namesIn } from '../../runs/files.ts';
+import { entriesOfFolder } from '../../runs/files.ts';
 import { COMMAND } from '../command.ts';
 import { repository } from '../repository.ts';
 import {
@@ -47,7 +47,7 @@ function greenJobsOf(history: readonly Job[]): readonly boolean[] {
   /** By the key of a test: the files that the test has added to the store. */
   const cache = new Map<string, readonly (readonly [path: string, text: string])[]>();
   const storedIn = (folder: string) =>
-    namesIn(join(root, folder, '.finality/runs')).map((name) => `${folder}/.finality/runs/${name}`);
+    entriesOfFolder(join(root, folder, '.finality/runs')).map((name) => `${folder}/.finality/runs/${name}`);
   const TOLD = {
     nothing: {},
     'the policy': { FINALITY_GATE_POLICY: join(root, 'policy.json') },

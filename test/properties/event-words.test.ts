@@ -1,8 +1,8 @@
 /** The texts of a timeline, for a reader who does not know the drafts. */
 import { describe, expect, test } from 'vitest';
 import type { ObservationBody } from '../../model/observation.ts';
-import { eventWords, traceWords } from '../../properties/event-words.ts';
-import { sentence } from '../../properties/sentences.ts';
+import { phraseOfObservation, phrasesOfTrace } from '../../properties/event-words.ts';
+import { sentenceOfObservation } from '../../properties/sentences.ts';
 import { COMMIT_CASES } from './field-cases-commit.ts';
 import { OTHER_CASES } from './field-cases-other.ts';
 import { PAYMENT_CASES } from './field-cases-payments.ts';
@@ -12,7 +12,7 @@ import { LATER_COMMIT_CASES } from './field-cases-transactions.ts';
 import { traceOf } from './field-words.ts';
 import { SAGA_FIELD_CASES } from './saga/field-cases.ts';
 
-const said = (body: ObservationBody): string | undefined => traceOf([['S1', body]]).map(eventWords)[0];
+const said = (body: ObservationBody): string | undefined => traceOf([['S1', body]]).map(phraseOfObservation)[0];
 
 test('no event of any field case is called by its type', () => {
   const cases = [
@@ -26,7 +26,9 @@ test('no event of any field case is called by its type', () => {
   ];
   const all = cases.flatMap(({ lines }) => traceOf(lines));
   expect(new Set(all.map(({ type }) => type)).size).toBeGreaterThan(35);
-  expect(all.filter((each) => eventWords(each) === each.type || /undefined|CAS/.test(eventWords(each)))).toEqual([]);
+  expect(
+    all.filter((each) => phraseOfObservation(each) === each.type || /undefined|CAS/.test(phraseOfObservation(each))),
+  ).toEqual([]);
 });
 
 describe('an answer of the log', () => {
@@ -59,8 +61,8 @@ test('a run tells acts, events and faults apart, and a lost write names its own 
     ['S1', { type: 'log.answered', operation: 'cas', outcome: 'refused', value: 'COMMIT' }],
     ['S1', { type: 'stopped' }],
   ]);
-  const words = traceWords(trace);
-  expect(trace.map((each, index) => sentence(each, false, words[index]))).toEqual([
+  const words = phrasesOfTrace(trace);
+  expect(trace.map((each, index) => sentenceOfObservation(each, false, words[index]))).toEqual([
     'S1: reservation timer expires',
     'S1 tries to write ABORT',
     'S2 tries to write COMMIT',

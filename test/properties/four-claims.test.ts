@@ -8,7 +8,7 @@ import { closes, isAtomic, keepsBudget, neverReleasesOnTimeout } from '../../pro
 import type { Property } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import { CLAIMS, draftWithBug } from '../../runs/fast-check/claims.ts';
-import { detailsOf } from '../../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../../runs/fast-check/details.ts';
 import { byLevel, fullRows } from '../level.ts';
 import { sizeOf } from '../search.ts';
 import { judgedBy } from './verdicts.ts';
@@ -96,6 +96,9 @@ test.each<[id: string, overlooked: ObservationType, draft: string]>([
 ])('a monitor of %s that overlooks "%s" disagrees with its predicate on %s', async (id, overlooked, draft) => {
   const right = property(id);
   const edited = { ...right, observes: right.observes.filter((type) => type !== overlooked) };
-  const { errorInstance } = await detailsOf(agreement(draft, [edited]), { numRuns: 20_000, endOnFailure: true });
+  const { errorInstance } = await checkWithoutThrowing(agreement(draft, [edited]), {
+    numRuns: 20_000,
+    endOnFailure: true,
+  });
   expect(String(errorInstance)).toContain('its predicate disagrees');
 });

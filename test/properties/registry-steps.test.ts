@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import type { Decision } from '../../model/names.ts';
 import { mutationRow } from '../../model/registry/index.ts';
-import { eventWords } from '../../properties/event-words.ts';
+import { phraseOfObservation } from '../../properties/event-words.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
 import { monitorSettingsFor, type PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
@@ -252,7 +252,7 @@ describe('the shortest schedules of the registry, spelled out', () => {
       const at = trace.findIndex((observation) => judge.observe(observation).length > 0);
       expect(at).toBeGreaterThan(0);
       const counted = registrySteps(trace.slice(0, at + 1));
-      expect(counted.map((index) => eventWords(trace[index] as (typeof trace)[number]))).toHaveLength(steps);
+      expect(counted.map((index) => phraseOfObservation(trace[index] as (typeof trace)[number]))).toHaveLength(steps);
       expect(registrySteps(trace)).toEqual(counted);
     },
   );

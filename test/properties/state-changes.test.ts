@@ -1,6 +1,6 @@
 /** At which event of a step a party is in its new state. */
 import { expect, test } from 'vitest';
-import { changesAt } from '../../properties/state-changes.ts';
+import { stateChangesFromMachines } from '../../properties/state-changes.ts';
 import { expires, type Lines, loses, posts, reads, traceOf, tries } from './field-words.ts';
 
 /** `steps`: lines of each step, and the state of S1 after it. */
@@ -11,7 +11,7 @@ const changesOf = (...steps: readonly (readonly [lines: Lines, state: string])[]
     to += lines.length;
     return { to, states: new Map([['S1', state]]) };
   });
-  const changes = changesAt(trace, after, ({ party }) => party);
+  const changes = stateChangesFromMachines(trace, after, ({ party }) => party);
   return changes.flatMap((each, place) => [...each.values()].map((state) => `${trace[place]?.type}: ${state}`));
 };
 

@@ -1,11 +1,11 @@
 /** States that only the observations tell. */
 import { expect, test } from 'vitest';
-import { changesInWords } from '../../properties/states-in-words.ts';
+import { stateChangesFromObservations } from '../../properties/states-in-words.ts';
 import { committed, crashes, type Lines, posts, reads, restarts, traceOf } from './field-words.ts';
 
 /** The last state of each party. */
 const statesAfter = (...lines: Lines) =>
-  Object.fromEntries(changesInWords(traceOf(lines), 'log').flatMap((changes) => [...changes]));
+  Object.fromEntries(stateChangesFromObservations(traceOf(lines), 'log').flatMap((changes) => [...changes]));
 
 test('follow what each party says', () => {
   expect(statesAfter(...committed, ...posts('S1'))).toEqual({ S1: 'POSTED', S2: 'PREPARED', log: 'COMMIT' });

@@ -1,6 +1,6 @@
 /** Observations, spelled out and at random: a few words per line, envelope filled in. */
 import * as fc from 'fast-check';
-import { BOUNDS, COMPOSITE_STATES, type Role, VERIFICATIONS } from '../../model/names.ts';
+import { COMPOSITE_STATES, type Role, TIME_BOUND_NAMES, VERIFICATIONS } from '../../model/names.ts';
 import type { Observation, ObservationBody } from '../../model/observation.ts';
 
 export const CHILDREN = ['S1', 'S2', 'S3'] as const;
@@ -99,7 +99,7 @@ const OF_CHILD: readonly ObservationBody[] = [
   ),
   { type: 'alert', code: 'EF-048' },
   { type: 'undo.refused' },
-  ...BOUNDS.map((bound): ObservationBody => ({ type: 'bound.passed', bound })),
+  ...TIME_BOUND_NAMES.map((bound): ObservationBody => ({ type: 'bound.passed', bound })),
   ...([1, 2] as const).flatMap((attempt): readonly ObservationBody[] => [
     { type: 'compensation.posted', attempt, through: 'fresh' },
     { type: 'compensation.posted', attempt, through: 'consumed' },

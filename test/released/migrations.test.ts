@@ -3,7 +3,7 @@ import { test } from '@fast-check/vitest';
 import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { joinShards, RunReader, type RunRecord, runLines } from '../../reports/run/index.ts';
-import { Seal } from '../../reports/run/seal.ts';
+import { RecordDigest } from '../../reports/run/seal.ts';
 import { readAnyFailure } from '../../runs/kinds/engines.ts';
 import { anyRun } from '../reports/formats/any-run.ts';
 import { storedFiles } from './stored.ts';
@@ -21,7 +21,7 @@ function linesOfVersion3({ header, units, about, checks, end }: RunRecord): read
   ].map((line) => JSON.stringify(line));
   if (end === null) return lines;
   const last = { event: 'finished', conclusion: end.conclusion, exitCode: end.exitCode, checks: checks.length };
-  const seal = new Seal();
+  const seal = new RecordDigest();
   for (const line of [...lines, JSON.stringify(last)]) seal.add(line);
   return [...lines, JSON.stringify({ ...last, digest: seal.digest() })];
 }

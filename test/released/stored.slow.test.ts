@@ -4,8 +4,15 @@ import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { openedFailure } from '../../bin/commands/explore/opened-failure.ts';
-import { baselineSchema, formatted, PLAIN, policySchema, RUN_FORMATS, type RunRecord } from '../../reports/index.ts';
+import { openSavedFailure } from '../../bin/commands/explore/opened-failure.ts';
+import {
+  baselineSchema,
+  formatted,
+  NO_COLOURS,
+  policySchema,
+  RUN_FORMATS,
+  type RunRecord,
+} from '../../reports/index.ts';
 import { readAnyFailure, systemNamed } from '../../runs/kinds/engines.ts';
 import { runFrom } from '../../runs/store/run-file.ts';
 import { VERSION } from '../../runs/version.ts';
@@ -24,7 +31,7 @@ afterAll(() => {
 });
 
 const MEANS = {
-  paint: PLAIN,
+  paint: NO_COLOURS,
   clauseText: () => undefined,
   clausesOf: () => [],
   meaningOf: () => undefined,
@@ -114,7 +121,7 @@ describe.each(['930e9c1', '9d641e7'] as const)('the files of %s', (release) => {
   });
 
   test('a failure of a composite opens in explore', async () => {
-    const opened = await openedFailure(json('failures/T1-c2c5da166d.json'), systemNamed);
+    const opened = await openSavedFailure(json('failures/T1-c2c5da166d.json'), systemNamed);
     expect(opened.ok && opened.value.origin).toContain('This is the failure T1-c2c5da166d.');
   });
 

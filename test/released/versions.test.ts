@@ -9,7 +9,7 @@ import { readDefinition } from '../../model/composite/draft-definition.ts';
 import { OPTIONAL_VERSION } from '../../model/format-version.ts';
 import { TRACE_VERSION } from '../../model/observation.ts';
 import { baselineSchema, policySchema } from '../../reports/index.ts';
-import { isLess } from '../../reports/policy/policy.ts';
+import { isBelowMinimum } from '../../reports/policy/policy.ts';
 import { EVENTS_VERSION } from '../../reports/run/record.ts';
 import { VERSION } from '../../runs/version.ts';
 import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
@@ -141,11 +141,11 @@ function versionsInCode(): Readonly<Record<string, unknown>> {
 
 test('the version of the package is the highest one, and stands for the versions of its formats and contracts', () => {
   expect(versionsInCode()).toEqual(VERSIONS[VERSION]);
-  expect(Object.keys(VERSIONS).filter((other) => !isLess(other, VERSION))).toEqual([VERSION]);
+  expect(Object.keys(VERSIONS).filter((other) => !isBelowMinimum(other, VERSION))).toEqual([VERSION]);
 });
 
 describe('no release is forgotten', () => {
-  const isSince = (version: string, first: string) => !isLess(version, first);
+  const isSince = (version: string, first: string) => !isBelowMinimum(version, first);
 
   test('each earlier version has a folder, and each folder is tested', () => {
     const earlier = Object.keys(VERSIONS).filter((version) => version !== VERSION);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { lintWorkflow } from '../../extras/sagas/lint/index.ts';
 import { readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { readTaskDocument } from '../../model/delegation/task-document.ts';
-import { bySchema, readDocument } from '../../model/files/document.ts';
+import { readDocument, readerFromSchema } from '../../model/files/document.ts';
 import { readWorkflowDocument } from '../../model/saga/workflow-document.ts';
 import { DOCUMENT_MUTATIONS } from '../../properties/lint/document-mutations.ts';
 import { lint } from '../../properties/lint/index.ts';
@@ -89,7 +89,7 @@ test('no gate says yes to a weaker run, or to a violation whose excuse has expir
 
 const task = JSON.parse(storedFiles('9d641e7').get('documents/purchase.task.json') ?? '');
 const readPolicy = (bytes: Uint8Array) =>
-  readDocument(bytes, { name: 'policy', kind: /^policy$/, read: bySchema(policySchema), namesLines: true });
+  readDocument(bytes, { name: 'policy', kind: /^policy$/, read: readerFromSchema(policySchema), namesLines: true });
 
 test.each([
   ['composite', readCompositeDocument, invoice, 'no_prepare'],

@@ -4,8 +4,8 @@ import type { FindingResult } from '../../properties/results/findings.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import { checksOf } from '../../reports/checks.ts';
+import { NO_COLOURS } from '../../reports/colours.ts';
 import { comparisonText } from '../../reports/index.ts';
-import { PLAIN } from '../../reports/paint.ts';
 import { exitCode } from '../../runs/exit-code.ts';
 
 type Compared = ComparisonResult['properties'][number];
@@ -102,7 +102,9 @@ test('what falls in a draft is shown by the schedule of that draft', () => {
 });
 
 test('a comparison ends with what the change breaks, and warns of what the baseline hides', () => {
-  const [broken, same] = [comparison('broken'), comparison('same')].map(({ result }) => comparisonText(result, PLAIN));
+  const [broken, same] = [comparison('broken'), comparison('same')].map(({ result }) =>
+    comparisonText(result, NO_COLOURS),
+  );
   expect(broken).toMatch(/\n\.\/mine\.ts breaks I2w; it repairs nothing that was seen$/);
   expect(broken).not.toContain('Hidden');
   expect(same).toMatch(/^Hidden +reference already violates I2w/m);

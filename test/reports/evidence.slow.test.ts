@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
-import { oneLine } from '../../reports/characters.ts';
-import { quoted } from '../../reports/evidence.ts';
+import { sanitizedLine } from '../../reports/characters.ts';
+import { shellQuoted } from '../../reports/evidence.ts';
 
 const ODD = [
   '',
@@ -29,8 +29,8 @@ const anyCommand = fc.array(fc.constantFrom(...ODD), { maxLength: 6 }).map((part
 test.prop([fc.array(anyCommand, { minLength: 40, maxLength: 80 })], { numRuns: 5 })(
   'bash reads every target as it was given, from a line that a report can hold',
   (texts) => {
-    const words = texts.map(quoted);
-    expect(words.map(oneLine)).toEqual(words);
+    const words = texts.map(shellQuoted);
+    expect(words.map(sanitizedLine)).toEqual(words);
     const { stdout } = spawnSync('bash', ['-c', `printf '%s\\0' ${words.join(' ')}`], {
       encoding: 'utf8',
       env: { ...process.env, LC_ALL: 'C.UTF-8' },

@@ -3,9 +3,9 @@ import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import type { CampaignResult, CaseResult, KillResult, MutantResult } from '../../properties/results/result.ts';
 import type { CheckVerdict, PropertyVerdict } from '../../properties/results/verdict.ts';
+import { NO_COLOURS } from '../../reports/colours.ts';
 import { junit } from '../../reports/formats/junit.ts';
 import { resultJson } from '../../reports/json.ts';
-import { PLAIN } from '../../reports/paint.ts';
 import { campaignText } from '../../reports/text/campaign.ts';
 import { conformanceText } from '../../reports/text/conformance.ts';
 import { lintText } from '../../reports/text/lint.ts';
@@ -109,21 +109,21 @@ function stuckCode(report: AnyReport): number | undefined {
 function textOf(report: AnyReport): string {
   switch (report.kind) {
     case 'main':
-      return mainText(report.result, PLAIN);
+      return mainText(report.result, NO_COLOURS);
     case 'campaign':
-      return campaignText(report.result, PLAIN);
+      return campaignText(report.result, NO_COLOURS);
     case 'lint':
-      return lintText(report.result, PLAIN);
+      return lintText(report.result, NO_COLOURS);
     case 'mutations':
-      return mutationTableText(report.result, PLAIN);
+      return mutationTableText(report.result, NO_COLOURS);
     case 'trace':
-      return traceText(report.result, PLAIN);
+      return traceText(report.result, NO_COLOURS);
     case 'replay':
-      return replayText(report.result, PLAIN, true);
+      return replayText(report.result, NO_COLOURS, true);
     case 'verification':
-      return verificationText(report.result, PLAIN);
+      return verificationText(report.result, NO_COLOURS);
     case 'conformance':
-      return conformanceText(report.result, PLAIN);
+      return conformanceText(report.result, NO_COLOURS);
   }
 }
 

@@ -3,8 +3,8 @@ import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { type Remark, remark, textsOf } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import { NO_COLOURS } from '../../reports/colours.ts';
 import { formatted, RUN_FORMATS } from '../../reports/formats/index.ts';
-import { PLAIN } from '../../reports/paint.ts';
 import { policyOf } from '../../reports/policy/policy.ts';
 import { runLines } from '../../reports/run/lines.ts';
 import { RunReader } from '../../reports/run/reader.ts';
@@ -61,7 +61,7 @@ test.prop([fc.subarray(WARNINGS), fc.subarray(OTHERS), fc.boolean(), fc.subarray
     const fails = failOnWarnings && open.length > 0;
     expect(exitCode(report)).toBe(fails ? 2 : 0);
     expect(failureMessage(report.result) !== '').toBe(fails);
-    const text = conformanceText(report.result, PLAIN).replace(/\s+/g, ' ');
+    const text = conformanceText(report.result, NO_COLOURS).replace(/\s+/g, ' ');
     for (const each of [...others, ...warnings]) expect(text).toContain(each.text);
     expect(text.includes(`--accept-warnings ${open.map(({ id }) => id).join(' ')}`)).toBe(fails);
     expect(/(\d) warnings?( \(\d accepted\))?$/.exec(text)?.[1] ?? '0').toBe(String(warnings.length));
@@ -69,7 +69,7 @@ test.prop([fc.subarray(WARNINGS), fc.subarray(OTHERS), fc.boolean(), fc.subarray
 );
 
 const MEANS = {
-  paint: PLAIN,
+  paint: NO_COLOURS,
   clauseText: () => undefined,
   clausesOf: () => [],
   meaningOf: () => undefined,
@@ -88,7 +88,7 @@ test.each(RUN_FORMATS)('the format %s shows a warning of a stored run that has p
 
 test('a rule with a warning is not listed as kept, and stays passed in the record', () => {
   const report = reportWith([POST]);
-  expect(conformanceText(report.result, PLAIN, true)).toMatch(/with a warning +HOOK-POST\n +kept +HOOK-RELEASE\n/);
+  expect(conformanceText(report.result, NO_COLOURS, true)).toMatch(/with a warning +HOOK-POST\n +kept +HOOK-RELEASE\n/);
   expect(formatted('html', record(report), null, MEANS)).toMatch(/HOOK-POST<\/th>.{0,80}has a warning/);
   expect(record(report).checks.find(({ name }) => name === 'HOOK-POST')?.verdict).toBe('held');
 });

@@ -6,7 +6,7 @@ import { conformanceChecks } from '../../reports/conformance-checks.ts';
 import { causesOf } from '../../reports/explanation/index.ts';
 import { annotations } from '../../reports/formats/annotations.ts';
 import { sarif } from '../../reports/formats/sarif.ts';
-import { story } from '../../reports/html/page/story.ts';
+import { explanationHtml } from '../../reports/html/page/explanation.ts';
 import { failureMessage } from '../../reports/text/test-failure.ts';
 import { runOf, SINK } from './formats/runs.ts';
 
@@ -69,7 +69,7 @@ test('a line outside the project is no location', () => {
 function pageOf(calls: readonly number[]): string {
   const [cause] = causesOf(conformanceChecks(resultWith('src/pay.ts', calls)));
   const { explanation, evidence } = cause?.example ?? expect.unreachable();
-  return story(explanation, evidence.timeline).markup;
+  return explanationHtml(explanation, evidence.timeline).markup;
 }
 
 test('the page gives concurrent calls a column each, and escapes the code', () => {

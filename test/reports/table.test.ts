@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { PLAIN } from '../../reports/paint.ts';
+import { NO_COLOURS } from '../../reports/colours.ts';
 import { table, tableText } from '../../reports/table.ts';
 import { anyText } from './arbitraries.ts';
 
@@ -8,11 +8,11 @@ const COLUMNS = [{ title: 'name' }, { title: 'times', align: 'right' }, { title:
 
 describe('tables', () => {
   test('of no row are their header', () => {
-    expect(table(COLUMNS, [], PLAIN)).toEqual(['name  times  about']);
+    expect(table(COLUMNS, [], NO_COLOURS)).toEqual(['name  times  about']);
   });
 
   test('align their columns', () => {
-    expect(table(COLUMNS, [['a', '1', 'short'], ['longer', '1,000', 'much too long'], ['b']], PLAIN)).toEqual([
+    expect(table(COLUMNS, [['a', '1', 'short'], ['longer', '1,000', 'much too long'], ['b']], NO_COLOURS)).toEqual([
       'name    times  about',
       'a           1  short',
       'longer  1,000  much too long',
@@ -22,7 +22,9 @@ describe('tables', () => {
 
   test('colour a cell without moving its column', () => {
     const brush = (text: string) => `<${text}>`;
-    expect(table(COLUMNS, [[{ text: 'a', brush }, { text: '1', brush }, 'x']], PLAIN)[1]).toBe('<a>         <1>  x');
+    expect(table(COLUMNS, [[{ text: 'a', brush }, { text: '1', brush }, 'x']], NO_COLOURS)[1]).toBe(
+      '<a>         <1>  x',
+    );
   });
 
   test('print a very long cell whole, without moving the other rows', () => {
@@ -41,7 +43,7 @@ describe('tables', () => {
   test.prop([fc.array(fc.array(anyText, { maxLength: 5 }), { maxLength: 6 })])(
     'have one line per row, whatever is in it',
     (rows) => {
-      const lines = table(COLUMNS, rows, PLAIN);
+      const lines = table(COLUMNS, rows, NO_COLOURS);
       expect(lines).toHaveLength(rows.length + 1);
       for (const line of lines) {
         expect(line).toBe(line.trimEnd());

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closure, noReleaseOnTimeout, theorem1 } from '../../examples/fast-check/properties.ts';
 import { defineDraft } from '../../model/composite/draft-definition.ts';
-import { detailsOf } from '../../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../../runs/fast-check/details.ts';
 
 const INVOICE = 'examples/invoice-strict.composite.json';
 const PURCHASE = 'examples/a2a/purchase.task.json';
@@ -17,7 +17,7 @@ const choicesOf = ({ tape }: Schedule): number =>
     .filter((choice) => choice !== 0).length;
 
 async function counterexampleOf<Found extends Schedule>(property: fc.Property<[Found]>): Promise<Found> {
-  const [found] = (await detailsOf(property, { numRuns: 1000 })).counterexample ?? [];
+  const [found] = (await checkWithoutThrowing(property, { numRuns: 1000 })).counterexample ?? [];
   if (found === undefined) throw new Error('the property held');
   return found;
 }
@@ -64,8 +64,8 @@ describe('a failure is played again', () => {
   const property = fc.property(schedules, (schedule) => schedule.play().assertHolds('I2'));
 
   test("from fast-check's seed and path", async () => {
-    const { seed, counterexamplePath, counterexample } = await detailsOf(property);
-    const again = await detailsOf(property, { seed, path: counterexamplePath ?? '', endOnFailure: true });
+    const { seed, counterexamplePath, counterexample } = await checkWithoutThrowing(property);
+    const again = await checkWithoutThrowing(property, { seed, path: counterexamplePath ?? '', endOnFailure: true });
     expect(again.failed).toBe(true);
     expect(String(again.counterexample)).toBe(String(counterexample));
   });

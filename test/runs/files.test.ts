@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { removeEarlierOutputs, removeOutputsNamedIn } from '../../runs/earlier-outputs.ts';
-import { writeWhole } from '../../runs/files.ts';
-import { withoutUnsavedFailures, writeNewFiles, writeOrNotice } from '../../runs/store/results.ts';
+import { writeAtomically } from '../../runs/files.ts';
+import { withoutUnsavedFailures, writeNewFiles, writeOrPrintProblem } from '../../runs/store/results.ts';
 
 function folder(): (name: string) => string {
   const path = fs.mkdtempSync(join(tmpdir(), 'files-'));
@@ -18,7 +18,7 @@ test('a file behind links is replaced and not written through, and keeps its mod
   fs.symlinkSync('file', at('near'));
   fs.symlinkSync('near', at('far'));
   const reader = fs.openSync(at('file'), 'r');
-  expect(writeWhole(at('far'), 'new').ok).toBe(true);
+  expect(writeAtomically(at('far'), 'new').ok).toBe(true);
   expect([fs.readFileSync(reader, 'utf8'), fs.readFileSync(at('file'), 'utf8')]).toEqual(['old', 'new']);
   expect([fs.readlinkSync(at('far')), fs.statSync(at('file')).mode & 0o777]).toEqual(['near', 0o600]);
   fs.closeSync(reader);
@@ -28,7 +28,7 @@ test('a link to no file gets its file, and a loop of links is refused', () => {
   const at = folder();
   fs.symlinkSync('file', at('link'));
   fs.symlinkSync('loop', at('loop'));
-  expect([writeWhole(at('link'), 'new').ok, writeWhole(at('loop'), 'new').ok]).toEqual([true, false]);
+  expect([writeAtomically(at('link'), 'new').ok, writeAtomically(at('loop'), 'new').ok]).toEqual([true, false]);
   expect(fs.readFileSync(at('file'), 'utf8')).toBe('new');
 });
 
@@ -43,7 +43,7 @@ test('a starter leaves none of its files if one cannot be written', () => {
 test('a report offers no replay of a failure that could not be saved', () => {
   const at = folder();
   fs.writeFileSync(at('plain'), '');
-  writeOrNotice(at('plain/T1-0a.json'), '{}');
+  writeOrPrintProblem(at('plain/T1-0a.json'), '{}');
   expect(withoutUnsavedFailures('Replay  finality replay T1-0a --draft x\nReplay  finality replay T1-1b')).toBe(
     'Replay  not possible, since the failure could not be saved\nReplay  finality replay T1-1b',
   );

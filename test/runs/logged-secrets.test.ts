@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { concealing, LoggedValues } from '../../runs/secrets.ts';
+import { createSecretHider, LoggedValues } from '../../runs/secrets.ts';
 
 const values = new LoggedValues();
 values.add({
   state: { token: { count: 0 }, fencingToken: 7, password: 'let me in', apiKey: 90210777, note: 'secret=opensesame' },
 });
-const conceal = concealing([], {}, [], [], values);
+const conceal = createSecretHider([], {}, [], [], values);
 
 test.each(['token: not reported', 'token = {count: 0, black: false}', 'fencingToken = 7'])(
   '"%s" quotes no secret of the log, and stays',

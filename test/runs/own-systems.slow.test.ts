@@ -3,12 +3,12 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { twoPhase } from '../../examples/systems/two-phase.ts';
 import { replay, simulate, verify } from '../../index.ts';
-import { detailsOf } from '../../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../../runs/fast-check/details.ts';
 import { systemSchedules } from '../../runs/fast-check/index.ts';
 
 const [right, hasty] = [twoPhase(3), twoPhase(3, 2)];
 const checked = (system: object) =>
-  detailsOf(
+  checkWithoutThrowing(
     fc.property(systemSchedules(system), (schedule) => schedule.play().assertHolds()),
     { seed: 1, numRuns: 1_000 },
   );

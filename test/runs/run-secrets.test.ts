@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { concealingRun } from '../../runs/run-secrets.ts';
+import { secretHiderForRun } from '../../runs/run-secrets.ts';
 
 const SECRET = 'Planted4f9a';
 const ledger = (run: string) => ({ ledger: { open: { run } } });
@@ -31,18 +31,18 @@ test.each([
 ])('the secret of %j is hidden, also where it stands alone', (described) => {
   vi.stubEnv('INHERITED', SECRET);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const conceal = concealingRun({ described });
+  const conceal = secretHiderForRun({ described });
   expect(conceal(`${SECRET} was refused`)).toBe('*** was refused');
   expect(JSON.stringify(conceal(described))).not.toContain(SECRET);
 });
 
 test('a plain user, a cookie jar, a setting and the data of a request stay', () => {
   const run = 'curl -u alice:wonderland -b cookies.txt localhost';
-  const conceal = concealingRun({ described: { run, env: { MODE: 'strict' }, body: { password: 'wrong' } } });
+  const conceal = secretHiderForRun({ described: { run, env: { MODE: 'strict' }, body: { password: 'wrong' } } });
   expect(conceal(`${run} is strict and wrong`)).toBe('curl -u alice:*** -b cookies.txt localhost is strict and wrong');
 });
 
 test('the option of a later command is no login of curl', () => {
   const run = "curl 'localhost/?a=1&b=2' && docker run -u 1000:1000 ledger";
-  expect(concealingRun({ described: { run } })(run)).toBe(run);
+  expect(secretHiderForRun({ described: { run } })(run)).toBe(run);
 });

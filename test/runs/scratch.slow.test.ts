@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
-import { procFile, signal } from '../../conformance/io/launch/tree.ts';
+import { readProcFile, signalIgnoringErrors } from '../../conformance/io/launch/tree.ts';
 
 const source = (path: string) => new URL(`../../${path}`, import.meta.url);
 const PATIENT = { timeout: 60_000 };
@@ -25,10 +25,10 @@ async function running({ before = '', own = '' }) {
   });
   const lines = createInterface(child.stdout);
   const [dataDir, daemon] = JSON.parse((await once(lines, 'line'))[0]);
-  const isDaemonAlive = () => /\(sleep\) [^Z] /.test(procFile(`${daemon}/stat`));
+  const isDaemonAlive = () => /\(sleep\) [^Z] /.test(readProcFile(`${daemon}/stat`));
   onTestFinished(() => {
     child.kill('SIGKILL');
-    if (isDaemonAlive()) signal(daemon, 'SIGKILL');
+    if (isDaemonAlive()) signalIgnoringErrors(daemon, 'SIGKILL');
   });
   const leftovers = () => ({ folder: existsSync(dirname(dataDir)), daemon: isDaemonAlive() });
   await expect.poll(leftovers, PATIENT).toEqual({ folder: true, daemon: true });

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { concealing } from '../../runs/secrets.ts';
+import { createSecretHider } from '../../runs/secrets.ts';
 import { seedOr } from '../search.ts';
 
 const SECRET = 'hunter2-and-more';
@@ -24,13 +24,13 @@ test.each([
   JSON.stringify(JSON.stringify({ authorization: SECRET })),
   'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.hunter2-and-more',
 ])('hides the secret in %s', (text) => {
-  const shown = concealing('', {})(text);
+  const shown = createSecretHider('', {})(text);
   expect(shown).toContain('***');
   expect(shown).not.toContain(SECRET);
 });
 
 test('hides a password that stands alone in an answer, because the target or the environment says that it is one', () => {
-  const conceal = concealing('http://me:p%40ss-word@localhost/', {
+  const conceal = createSecretHider('http://me:p%40ss-word@localhost/', {
     BANK_TOKEN: 'from-the-environment',
     EDITOR: 'an-editor',
   });
@@ -47,7 +47,7 @@ test('leaves texts alone that only speak of secrets', () => {
     'stdio:PWD=/srv/repository ./sink --key ./public.json',
     'all tests pass: 5 of 5; exit code=3',
   ];
-  expect(concealing('', {})(texts)).toEqual(texts);
+  expect(createSecretHider('', {})(texts)).toEqual(texts);
 });
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -65,7 +65,7 @@ test.each([
   ['X-Key: a<b&c>d', 'a&lt;b&amp;c&#62;d', '***'],
   ['X-Key: 0123456789abcdefghijklmnop', 'cut off at 0123456789abcd…', 'cut off at ***…'],
 ])('hides the header %s in %s', (header, text, shown) => {
-  expect(concealing('', {}, [header])(text)).toBe(shown);
+  expect(createSecretHider('', {}, [header])(text)).toBe(shown);
 });
 
 test('hides a header value in every encoding', async () => {
@@ -79,7 +79,7 @@ test('hides a header value in every encoding', async () => {
   );
   await fc.assert(
     fc.property(value, encode, (secret, encoded) => {
-      expect(concealing('', {}, [`X-Key: ${secret}`])(`(${encoded(secret)})`)).not.toContain(encoded(secret));
+      expect(createSecretHider('', {}, [`X-Key: ${secret}`])(`(${encoded(secret)})`)).not.toContain(encoded(secret));
     }),
     { seed: seedOr(1), numRuns: 60 },
   );
@@ -103,14 +103,14 @@ test.each([
   ['curl -u me:xyz http://127.0.0.1/', 'xyz'],
   [`curl -H 'X-Auth-Key: xyz' http://127.0.0.1/`, 'xyz'],
 ])('hides the password of %s, there and in an answer', (given, password) => {
-  const conceal = concealing(given, {});
+  const conceal = createSecretHider(given, {});
   expect(conceal.command(given)).not.toContain(password);
   expect(conceal.quoted(`"${given}" is no target`)).not.toContain(password);
   expect(conceal(`no login with ${password}`)).toBe('no login with ***');
 });
 
 test('hides a login that a target quotes as Basic authentication sends it, and one of the environment', () => {
-  const conceal = concealing('http://me:p%40ss@localhost/', { DATABASE_URL: 'postgres://app:apppass1@db/x' });
+  const conceal = createSecretHider('http://me:p%40ss@localhost/', { DATABASE_URL: 'postgres://app:apppass1@db/x' });
   expect(conceal(`${base64('me:p@ss')} apppass1`)).toMatch(/^\*\*\*=* \*\*\*$/);
 });
 
@@ -121,12 +121,12 @@ test.each([
   'http://127.0.0.1:8080/@agent',
   'stdio:npx @scope/sink@1 --port 1',
 ])('%s has no secret, and can be run again', (target) => {
-  expect(concealing(target, { PGPASSWORD: 'postgres' }, ['X-Version: 1']).command(target)).toBe(target);
+  expect(createSecretHider(target, { PGPASSWORD: 'postgres' }, ['X-Version: 1']).command(target)).toBe(target);
 });
 
 test('a secret that is one of our own words changes no verdict', () => {
   const result = { id: 'cancel', verdict: { verdict: 'failed' }, saw: 'cancel failed' };
-  expect(concealing('', {}, ['A: failed', 'B: cancel'])(result)).toEqual({ ...result, saw: '*** ***' });
+  expect(createSecretHider('', {}, ['A: failed', 'B: cancel'])(result)).toEqual({ ...result, saw: '*** ***' });
 });
 
 test.each([
@@ -142,7 +142,7 @@ test.each([
   ['PLAIN', 'AQE0made/Up0made+Up0madeUp0madeUp0=='],
   ['PLAIN', '00000000-aaaa-4bbb-8ccc-000000000000'],
 ])('hides the value of the declared variable %s=%s', (name, value) => {
-  const conceal = concealing([], {}, [], [[name, value]]);
+  const conceal = createSecretHider([], {}, [], [[name, value]]);
   const texts = [value, encodeURIComponent(value), base64(`${value}:`).replaceAll('=', '')];
   expect(texts.map((text) => conceal(`refused ${text}, sorry`))).toEqual(Array(3).fill('refused ***, sorry'));
 });
@@ -161,14 +161,14 @@ test.each([
   ['shop/madeup@db:1521/orders', 'madeup'],
   ['jdbc:oracle:thin:shop/madeup@db:1521/orders', 'madeup'],
 ])('hides the secret of the connection string %s, and only that', (dsn, secret) => {
-  const conceal = concealing([], {}, [], [['DSN', dsn]]);
+  const conceal = createSecretHider([], {}, [], [['DSN', dsn]]);
   expect(conceal(`no login with ${secret}`)).toBe('no login with ***');
   expect(conceal(dsn)).not.toContain(secret);
   expect(conceal('the shop is closed')).toBe('the shop is closed');
 });
 
 test('hides each line of a secret, and a secret that is set before a command', () => {
-  const conceal = concealing('stdio:BANK_KEY=made-up-1 DB=mysql8 ./sink', {
+  const conceal = createSecretHider('stdio:BANK_KEY=made-up-1 DB=mysql8 ./sink', {
     SIGNING_KEYS: 'first-made-up-key\nsecond-made-up-key',
   });
   expect(conceal('second-made-up-key, made-up-1, mysql8')).toBe('***, ***, mysql8');
@@ -183,5 +183,5 @@ test.each([
   ['VARIANT', 'refund-again-after-the-2nd-crash'],
   ['DATA', '/srv/0123456789abcdef0123456789abcdef'],
 ])('shows the setting %s=%s', (name, value) => {
-  expect(concealing([], {}, [], [[name, value]])(`with ${value}`)).toBe(`with ${value}`);
+  expect(createSecretHider([], {}, [], [[name, value]])(`with ${value}`)).toBe(`with ${value}`);
 });

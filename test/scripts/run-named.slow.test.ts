@@ -1,15 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runNamed } from '../../scripts/run-named.ts';
+import { runNamedCommand } from '../../scripts/run-named.ts';
 import { fullRows } from '../level.ts';
 
 const npmRun = (...args: string[]) => spawnSync('npm', ['run', '-s', ...args], { encoding: 'utf8' });
 
 it('hands each argument to the command as it is, and returns its exit code', () => {
   const commands = new Map([['same', 'test']]);
-  expect(runNamed('bench', commands, ['same', 'a $b; c', '=', 'a $b; c'])).toBe(0);
-  expect(runNamed('bench', commands, ['same', 'a $b; c', '=', 'a ; c'])).toBe(1);
+  expect(runNamedCommand('bench', commands, ['same', 'a $b; c', '=', 'a $b; c'])).toBe(0);
+  expect(runNamedCommand('bench', commands, ['same', 'a $b; c', '=', 'a ; c'])).toBe(1);
 });
 
 it.each([

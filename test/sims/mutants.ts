@@ -5,13 +5,17 @@ import { type Draft, parseDraft, withoutMutation } from '../../model/composite/d
 import { MUTATIONS } from '../../model/composite/mutations.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
-import { trusted } from '../../model/input.ts';
+import { parsedValueOrThrow } from '../../model/input.ts';
 import { settingsOfTask } from '../../runs/authors/comparison/task-settings.ts';
 import type { NamedSetting } from '../../runs/authors/search/setting.ts';
 import { usualSagaSettings } from '../../runs/extras/sagas/settings.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
-import { boundsOf, EXPLORED_MUTANTS, type ExploredMutant } from '../../sims/systems/composite/model-checked/mutants.ts';
+import {
+  boundsOfMutant,
+  EXPLORED_MUTANTS,
+  type ExploredMutant,
+} from '../../sims/systems/composite/model-checked/mutants.ts';
 import { actFor } from './systems/composite/model-checked/explored-mutant.ts';
 
 export interface Mutant {
@@ -22,21 +26,21 @@ export interface Mutant {
 
 export const COMPOSITE_MUTANTS = MUTATIONS.map(({ id }) => {
   const row: ExploredMutant = EXPLORED_MUTANTS.find((each) => each.id === id) ?? { id, bounds: {} };
-  const draft = trusted(parseDraft(`reference+${id}${row.under ?? ''}`));
+  const draft = parsedValueOrThrow(parseDraft(`reference+${id}${row.under ?? ''}`));
   const judgedBy = row.liveness === true ? 'closure' : 'steps';
-  const setting = { name: id, judgedBy, act: actFor(row), bounds: boundsOf(row) } as const;
+  const setting = { name: id, judgedBy, act: actFor(row), bounds: boundsOfMutant(row) } as const;
   return { draft, original: withoutMutation(draft), setting };
 });
 
 export const TASK_MUTANTS: readonly Mutant[] = GATE_FAMILY.mutations.map(({ id }) => {
-  const draft = trusted(GATE_FAMILY.parse(`gate-reference+${id}`));
+  const draft = parsedValueOrThrow(GATE_FAMILY.parse(`gate-reference+${id}`));
   const task = delegationFrom(taskExample(draft.mutation?.example ?? 'purchase'));
   const [setting] = settingsOfTask({ ...task, taskClass: draft.mutation?.taskClass ?? task.taskClass });
   return { draft, original: GATE_FAMILY.withoutMutation(draft), setting: setting as NamedSetting };
 });
 
 export const SAGA_MUTANTS: readonly Mutant[] = SAGA_FAMILY.mutations.map(({ id }) => {
-  const draft = trusted(SAGA_FAMILY.parse(`saga-reference+${id}`));
+  const draft = parsedValueOrThrow(SAGA_FAMILY.parse(`saga-reference+${id}`));
   return { draft, original: SAGA_FAMILY.withoutMutation(draft), setting: usualSagaSettings()[0] as NamedSetting };
 });
 

@@ -4,7 +4,7 @@
  */
 
 import type { Observation } from '../../../model/observation.ts';
-import { eventWords } from '../../../properties/event-words.ts';
+import { phraseOfObservation } from '../../../properties/event-words.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { SavedRunFailure } from '../../../sims/run/failures/failure.ts';
 import { runWithChoices, traceUntilViolation } from '../../../sims/run/run.ts';
@@ -20,7 +20,7 @@ export interface OpenedFailure {
 }
 
 /** `divergedAt` is the number of the first saved step that is no longer possible. */
-export const originOfWalk = ({ id }: SavedPath, divergedAt: number | undefined): string =>
+export const introductionOfSavedPath = ({ id }: SavedPath, divergedAt: number | undefined): string =>
   `This is the failure ${id}.${divergedAt === undefined ? '' : ` From step ${divergedAt} on it goes another way than it is in the file.`}`;
 
 /** Replays a simulated failure from its recorded choices (`tape`). `cut` is the trace up to the violation, and `isFixed` says that there was none. */
@@ -37,10 +37,10 @@ export function replaySavedRun<A, S extends AnyScenario>(
 }
 
 /** `unmatched` is the first observation of the run that the exploration cannot reproduce. */
-export function originOf(id: string, isFixed: boolean, unmatched: Observation | undefined): string {
+export function introductionOfSimulatedRun(id: string, isFixed: boolean, unmatched: Observation | undefined): string {
   const missing =
     unmatched === undefined
       ? ''
-      : ` This is its beginning, because an exploration of one act without a clock does not show "${unmatched.party}: ${eventWords(unmatched)}" next.`;
+      : ` This is its beginning, because an exploration of one act without a clock does not show "${unmatched.party}: ${phraseOfObservation(unmatched)}" next.`;
   return `This is the failure ${id}.${isFixed ? ' It violates nothing under this draft.' : ''}${missing}`;
 }

@@ -9,7 +9,7 @@ import type { Explorer } from '../../../sims/model-checker/explorer/explorer.ts'
 import type { Successor } from '../../../sims/model-checker/successors/successors.ts';
 
 /** How many steps a search may look at: for every page, and when the user asks for more. */
-export const BUDGETS = { usual: 20_000, further: 200_000 } as const;
+export const SEARCH_STEP_BUDGETS = { usual: 20_000, further: 200_000 } as const;
 
 type ViolationAhead = NonNullable<Parameters<typeof explorerPage>[1]['ahead']>;
 
@@ -56,7 +56,7 @@ export class NearestViolation {
     for (let depth = 0; level.length > 0; depth++) {
       const next: Visit[] = [];
       for (const before of level) {
-        if (left <= 0) return { kind: 'unknown', depth, canGoFurther: budget < BUDGETS.further };
+        if (left <= 0) return { kind: 'unknown', depth, canGoFurther: budget < SEARCH_STEP_BUDGETS.further };
         for (const by of choices.successors.of(before.state)) {
           left--;
           const visit = { state: by.next, before, by };

@@ -4,52 +4,60 @@
  */
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
+import { isSavedPathFile, readSavedPathWithModel, type SystemFinder } from '../../../runs/inputs/read-walk.ts';
 import { readAnyFailure } from '../../../runs/kinds/engines.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import { StepChoices } from '../../../sims/model-checker/explorer/choices.ts';
-import type { Explorable } from '../../../sims/model-checker/explorer/explorable.ts';
+import type { ExplorerInput } from '../../../sims/model-checker/explorer/explorable.ts';
 import { retakeSteps } from '../../../sims/model-checker/explorer/replay.ts';
 import { matchTrace } from '../../../sims/model-checker/no-return/trace-matching.ts';
 import type { Successor } from '../../../sims/model-checker/successors/successors.ts';
 import type { SavedRunFailure } from '../../../sims/run/failures/failure.ts';
 import { compositeExplorable } from '../../../sims/systems/composite/model-checked/explorable.ts';
-import { asExploration } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
+import { simulatedRunForModelChecker } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { firstAnswer } from '../adapters.ts';
+import { askAdaptersOfExtras } from '../adapters.ts';
 import { specialisedExploration } from './exploration.ts';
-import { type OpenedFailure, originOf, originOfWalk, replaySavedRun } from './failure-origin.ts';
+import {
+  introductionOfSavedPath,
+  introductionOfSimulatedRun,
+  type OpenedFailure,
+  replaySavedRun,
+} from './failure-origin.ts';
 
 /** The search for a path that matches a trace looks at this many steps at most. */
 const MAX_MATCHING_STEPS = 200_000;
 
 /** `named` loads the model whose name the failure file has. */
-export async function openedFailure(value: unknown, named: Named): Promise<Parsed<OpenedFailure>> {
+export async function openSavedFailure(value: unknown, named: SystemFinder): Promise<Parsed<OpenedFailure>> {
   const cannotOpen = (): Parsed<never> =>
     refused('/format', `a failure of the format ${Object(value).format} cannot be walked through`, 'replay it instead');
-  if (isWalk(value)) {
-    const read = await readWalk(value, named);
+  if (isSavedPathFile(value)) {
+    const read = await readSavedPathWithModel(value, named);
     if (!read.ok) return read;
     const walk = read.value;
     /** `open` is a model that needs the generic engine, which the extras supply. */
     if ('open' in walk) {
-      const opened = await firstAnswer('explore', (explorer) => explorer.openedWalk(walk.open, walk.saved));
+      const opened = await askAdaptersOfExtras('explore', (explorer) => explorer.openSavedPath(walk.open, walk.saved));
       return opened === undefined ? cannotOpen() : parsed(opened);
     }
     const { steps, diverged } = retakeSteps(walk.explorable, walk.saved.schedule);
-    return parsed({ ...explorationAlong(walk.explorable, steps), origin: originOfWalk(walk.saved, diverged?.step) });
+    return parsed({
+      ...explorationAlong(walk.explorable, steps),
+      origin: introductionOfSavedPath(walk.saved, diverged?.step),
+    });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
   const { failure, system } = read.value;
   if (system instanceof CompositeSystem)
     return openSimulatedRun(failure as SavedRunFailure<Act, CompositeScenario>, system);
-  const opened = await firstAnswer('explore', (explorer) => explorer.openedRun(system, failure));
+  const opened = await askAdaptersOfExtras('explore', (explorer) => explorer.openSavedRun(system, failure));
   return opened === undefined ? cannotOpen() : parsed(opened);
 }
 
-function explorationAlong(explorable: Explorable, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
+function explorationAlong(explorable: ExplorerInput, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
   const exploration = specialisedExploration(explorable);
   return { exploration, taken: exploration.places.choices.indexesOf(steps) };
 }
@@ -62,7 +70,7 @@ function openSimulatedRun(
   /** `cut` is the trace up to the violation, and `isFixed` says that the run no longer has one. */
   const { cut, isFixed } = replaySavedRun(failure, system);
   const shown = cut.filter(({ composite }) => composite === cut.at(-1)?.composite);
-  const { act: issued, bounds, trace } = asExploration(system.draft, act, scenario, shown);
+  const { act: issued, bounds, trace } = simulatedRunForModelChecker(system.draft, act, scenario, shown);
   const matchWithReplica = (replica: boolean) => {
     const explorable = compositeExplorable(system.draft, issued, { ...bounds, replica });
     const { successors } = new StepChoices(explorable.context);
@@ -75,5 +83,8 @@ function openSimulatedRun(
   if (followed === undefined)
     return refused('/recorded', 'it would take too many states to find this schedule', 'replay it instead');
   const steps = followed.steps.map(({ step }) => step);
-  return parsed({ ...explorationAlong(explorable, steps), origin: originOf(id, isFixed, trace[followed.matched]) });
+  return parsed({
+    ...explorationAlong(explorable, steps),
+    origin: introductionOfSimulatedRun(id, isFixed, trace[followed.matched]),
+  });
 }

@@ -8,14 +8,14 @@ import type { AddressInfo } from 'node:net';
 import { readDocument } from '../../../model/files/document.ts';
 import { type InputProblem, parsed } from '../../../model/input.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import { draftWord } from '../../../model/shell-word.ts';
+import { shellWordOfDraftName } from '../../../model/shell-word.ts';
 import { explorerPage, explorerProblemPage, type PageAssets } from '../../../reports/index.ts';
 import { isDraftFile } from '../../../runs/inputs/drafts/draft-file.ts';
-import type { Named } from '../../../runs/inputs/read-walk.ts';
+import type { SystemFinder } from '../../../runs/inputs/read-walk.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { Exploration } from './exploration.ts';
-import { BUDGETS } from './nearest-violation.ts';
-import { openedFailure } from './opened-failure.ts';
+import { SEARCH_STEP_BUDGETS } from './nearest-violation.ts';
+import { openSavedFailure } from './opened-failure.ts';
 
 const HOST = '127.0.0.1';
 const MOST_BODY_BYTES = 16 * 2 ** 20;
@@ -41,7 +41,7 @@ export interface ExplorationServerOptions {
   readonly port: number;
   readonly assets: PageAssets;
   /** Finds the draft of a failure that is opened in the page. */
-  readonly named: Named;
+  readonly named: SystemFinder;
 }
 
 export class ExplorationServer {
@@ -80,7 +80,9 @@ export class ExplorationServer {
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       const isErrorInUsersModel = error instanceof MachineRefused;
-      answer = isErrorInUsersModel ? plain(422, message) : plain(500, `finality failed, and it is our fault: ${message}`);
+      answer = isErrorInUsersModel
+        ? plain(422, message)
+        : plain(500, `finality failed, and it is our fault: ${message}`);
     }
     const isForPerson = request.headers.accept?.includes('text/html') === true;
     if (isForPerson && answer.status >= 400) answer = this.asPage(answer, request);
@@ -130,16 +132,16 @@ export class ExplorationServer {
     const { exploration, stepsOfOrigin } = opened;
     const origin = stepsOfOrigin.every((step, index) => taken[index] === step) ? opened.origin : undefined;
     /** A *place* is the state after these steps, with the steps that may follow. */
-    const place = exploration.at(taken);
+    const place = exploration.placeAfter(taken);
     if (place === undefined) return plain(404, 'one of these steps is not possible there');
     if (what === '/failure.json') return failureFile(exploration, taken);
     if (what === '/place.json') return json(place);
     const { assets } = this.options;
-    const budget = query.get('search') === 'further' ? BUDGETS.further : BUDGETS.usual;
-    const ahead = place.violated.length > 0 ? undefined : exploration.ahead(taken, budget);
-    const saved = place.violated.length > 0 ? exploration.saved(taken) : undefined;
+    const budget = query.get('search') === 'further' ? SEARCH_STEP_BUDGETS.further : SEARCH_STEP_BUDGETS.usual;
+    const ahead = place.violated.length > 0 ? undefined : exploration.findNearestViolation(taken, budget);
+    const saved = place.violated.length > 0 ? exploration.failureFileAfter(taken) : undefined;
     const replay = saved && replayCommandOf(saved);
-    const body = explorerPage(place, { of: of?.[0] ?? 0, origin, ahead, replay, assets, ...exploration.words });
+    const body = explorerPage(place, { of: of?.[0] ?? 0, origin, ahead, replay, assets, ...exploration.pageTexts });
     return { status: 200, type: 'text/html', body };
   }
 
@@ -151,7 +153,7 @@ export class ExplorationServer {
     const file = await fileIn(bytes, request.headers['content-type'] ?? '');
     if (file === undefined) return plain(400, 'the request contains no file named "failure"');
     const value = readDocument(file, { name: 'saved failure', kind: /failure$/, read: parsed });
-    const failure = value.ok ? await openedFailure(value.value, this.options.named) : value;
+    const failure = value.ok ? await openSavedFailure(value.value, this.options.named) : value;
     if (!failure.ok) return plain(422, problemText(failure.problems));
     const { exploration, taken, origin } = failure.value;
     return { ...plain(303, ''), headers: { location: this.add(exploration, taken, origin) } };
@@ -176,10 +178,10 @@ const fileNameOf = ({ id }: SavedPath): string => `${id}.json`;
 
 /** A failure file never loads a user's draft by itself, so the command names that file. */
 const replayCommandOf = (saved: SavedPath): string =>
-  `finality replay ./${fileNameOf(saved)}${isDraftFile(saved.draft) ? ` --draft ${draftWord(saved.draft)}` : ''}`;
+  `finality replay ./${fileNameOf(saved)}${isDraftFile(saved.draft) ? ` --draft ${shellWordOfDraftName(saved.draft)}` : ''}`;
 
 function failureFile(exploration: Exploration, taken: readonly number[]): HttpResponse {
-  const saved = exploration.saved(taken);
+  const saved = exploration.failureFileAfter(taken);
   if (saved === undefined) return plain(409, 'these steps violate nothing that the draft claims');
   return { ...json(saved), headers: { 'content-disposition': `attachment; filename="${fileNameOf(saved)}"` } };
 }

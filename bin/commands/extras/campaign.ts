@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import type { DatabaseChoice } from '../../../runs/extras/campaigns/database.ts';
 import { withPlanOptions } from '../../options/campaign-plan.ts';
-import { typed, withReporting, withWorkers } from '../../options/shared-options.ts';
+import { explicitOptions, withReportOptions, withWorkersOption } from '../../options/shared-options.ts';
 import type { CollectOptions } from './campaign/collect.ts';
 import type { EnqueueOptions } from './campaign/enqueue.ts';
 import type { WorkOptions } from './campaign/work.ts';
@@ -55,12 +55,12 @@ Examples:
   name=$(finality campaign enqueue act.json --runs 8000000 --seed random)`,
     )
     .action(async (file: string, { attempts }: EnqueueOptions, command: Command) => {
-      process.exitCode = await (await queue()).enqueue(file, { ...typed(command), attempts });
+      process.exitCode = await (await queue()).enqueue(file, { ...explicitOptions(command), attempts });
     });
 }
 
 function workCommand(): Command {
-  return withWorkers(withDatabaseOption(new Command('work')))
+  return withWorkersOption(withDatabaseOption(new Command('work')))
     .description('work on what is in the queue, until nothing is left')
     .option('--stay', 'wait for more once nothing is left')
     .option(
@@ -105,7 +105,7 @@ Examples:
 }
 
 function collectCommand(): Command {
-  return withReporting(withWorkers(withDatabaseOption(new Command('collect'))))
+  return withReportOptions(withWorkersOption(withDatabaseOption(new Command('collect'))))
     .description('print the report of a campaign that is done, as `finality sim` would have')
     .argument('<campaign>', 'its name, as enqueue printed it')
     .option('--wait', 'wait for what is open')

@@ -7,9 +7,14 @@ import { Command, Option } from 'commander';
 import { SWITCHES } from '../../../model/composite/switches.ts';
 import { type CheckOptions, check } from '../../../runs/extras/incidents/check.ts';
 import { usageError } from '../../../runs/input-error.ts';
-import { refuseIdle } from '../../../runs/library/given.ts';
-import { type Reporting, setOption, withReporting, withWarningRules } from '../../options/shared-options.ts';
-import { asCommand, show } from '../../output/conclude.ts';
+import { refuseOptionsWithoutEffect } from '../../../runs/library/given.ts';
+import {
+  type ReportingOptions,
+  setParameterOption,
+  withReportOptions,
+  withWarningOptions,
+} from '../../options/shared-options.ts';
+import { commandLineRunOptions, printOutcome } from '../../output/conclude.ts';
 
 export function checkCommand(): Command {
   const command = new Command('check')
@@ -31,8 +36,8 @@ export function checkCommand(): Command {
       'the files are logs of the parties of this system: judge them by its machines, observers and properties',
     )
     .option('--complete', 'with --system: the run is over, and each log has all that its party has done')
-    .addOption(setOption());
-  return withReporting(withWarningRules(command))
+    .addOption(setParameterOption());
+  return withReportOptions(withWarningOptions(command))
     .addHelpText(
       'after',
       `
@@ -63,18 +68,25 @@ Examples:
       async (
         trace: string,
         more: readonly string[],
-        options: CheckOptions & Reporting & { readonly system?: string },
+        options: CheckOptions & ReportingOptions & { readonly system?: string },
       ) => {
-        const all = { ...options, ...asCommand(), name: 'standard input' };
+        const all = { ...options, ...commandLineRunOptions(), name: 'standard input' };
         const inputOf = (name: string) => (name === '-' ? process.stdin : name);
         if (options.system === undefined && more.length > 0)
           throw usageError('too many arguments: check takes one trace, or several logs with --system');
         if (options.system === undefined)
-          refuseIdle(options, 'a trace', (name) => /^(set|complete|failOnWarnings|acceptWarnings)$/.test(name));
-        if (options.system === undefined) return void show(await check(inputOf(trace), all), options);
-        refuseIdle(options, 'the log of a party', (name) => /^(trust|draft|require|rogueCoordinator)$/.test(name));
+          refuseOptionsWithoutEffect(options, 'a trace', (name) =>
+            /^(set|complete|failOnWarnings|acceptWarnings)$/.test(name),
+          );
+        if (options.system === undefined) return void printOutcome(await check(inputOf(trace), all), options);
+        refuseOptionsWithoutEffect(options, 'the log of a party', (name) =>
+          /^(trust|draft|require|rogueCoordinator)$/.test(name),
+        );
         const { checkPartyLog } = await import('../../../runs/extras/own-models/party-log.ts');
-        show(await checkPartyLog({ logs: [trace, ...more].map(inputOf) }, { ...all, system: options.system }), options);
+        printOutcome(
+          await checkPartyLog({ logs: [trace, ...more].map(inputOf) }, { ...all, system: options.system }),
+          options,
+        );
       },
     );
 }

@@ -11,11 +11,11 @@ import { utf8Of } from '../../../model/files/encoding.ts';
 import { LIMITS, parsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { isPropertyId, PROPERTIES } from '../../../properties/registry.ts';
-import { sentence } from '../../../properties/sentences.ts';
+import { sentenceOfObservation } from '../../../properties/sentences.ts';
 import { readBytes } from '../../../runs/files.ts';
 import { InputError, usageError } from '../../../runs/input-error.ts';
 import { specialisedDraftFrom } from '../../../runs/inputs/documents.ts';
-import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 import {
   boundsFrom,
   type ExplorationOptions,
@@ -24,7 +24,7 @@ import {
 } from '../../../runs/inputs/exploration.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
 import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
-import { ALLOWANCE_HELP, withExploration } from '../../options/exploration-options.ts';
+import { ALLOW_OPTION_HELP, withModelCheckerOptions } from '../../options/exploration-options.ts';
 import { print } from '../../output/terminal.ts';
 
 interface PromelaOptions extends ExplorationOptions {
@@ -56,14 +56,14 @@ function promelaCommand(): Command {
     .argument('[file]', 'composite document (default: the strict example, with two children)')
     .option('--draft <name>', 'reference or published, then +switch=value or +M-nn; or a file', 'reference')
     .option('--property <id>', 'what is asserted', 'T1');
-  return withExploration(command, 'none')
+  return withModelCheckerOptions(command, 'none')
     .addHelpText(
       'after',
       `
 Spin finds an error exactly where \`finality verify\` finds a violation with the same options, and with -DCOUNT as many states as that has
 with every reduction off. What does not fit into Spin is refused by name.
 
-${ALLOWANCE_HELP}
+${ALLOW_OPTION_HELP}
 
 Exit codes: 0 written to stdout; 1 the lint refuses the document; 64 usage; 65 a draft that cannot be exported.
 
@@ -73,13 +73,17 @@ Examples:
   finality export promela --draft ./my-draft.ts --property RCPT --allow second-coordinator,reply-loss=writes > rcpt.pml`,
     )
     .action((file: string | undefined, options: PromelaOptions) => {
-      const property = isPropertyId(options.property) ? EXPORTABLE_PROPERTIES.find(({ id }) => id === options.property) : undefined;
+      const property = isPropertyId(options.property)
+        ? EXPORTABLE_PROPERTIES.find(({ id }) => id === options.property)
+        : undefined;
       if (property === undefined)
-        throw usageError(`--property ${options.property}: use one of ${EXPORTABLE_PROPERTIES.map(({ id }) => id).join(', ')}`);
+        throw usageError(
+          `--property ${options.property}: use one of ${EXPORTABLE_PROPERTIES.map(({ id }) => id).join(', ')}`,
+        );
       refuseUnknownFaults(options.allow);
       const asked = specialisedDraftFrom(options.draft);
       const sized = { ...(file === undefined && { children: '2' }), ...options };
-      const { act, draft } = exploredAct(file ?? STRICT_EXAMPLE, asked, sized);
+      const { act, draft } = exploredAct(file ?? STRICT_EXAMPLE_PATH, asked, sized);
       /** An *assembly* is the model as the model checker searches it: the machines, the allowed faults, and the monitors. */
       print(promela(compositeAssembly(draft, act, boundsFrom(options, draft), [property]), draft.name));
     });
@@ -115,7 +119,7 @@ Example:
       if (!read.ok) throw new InputError(file, read.problems);
       print(
         JSON.stringify(
-          itfOf(trace, `a schedule of composite-finality: ${trace.at(-1)?.composite ?? ''}`, sentence),
+          itfOf(trace, `a schedule of composite-finality: ${trace.at(-1)?.composite ?? ''}`, sentenceOfObservation),
           null,
           2,
         ),

@@ -9,15 +9,15 @@ import { isDeepStrictEqual } from 'node:util';
 import { Command } from 'commander';
 import { LIMITS, type Parsed, parsed } from '../../../model/input.ts';
 import { EXIT } from '../../../runs/exit.ts';
-import { type Containment, containment, specFrom } from '../../../runs/extras/effects.ts';
-import { isDocumentName, readBytes, shownName } from '../../../runs/files.ts';
+import { type Containment, decideContainment, specFrom } from '../../../runs/extras/effects.ts';
+import { isDocumentName, pathForMessage, readBytes } from '../../../runs/files.ts';
 import { badInput, orThrow, usageError } from '../../../runs/input-error.ts';
-import { kindOf } from '../../../runs/inputs/document-file.ts';
+import { documentKindOf } from '../../../runs/inputs/document-file.ts';
 import { integerFrom } from '../../../runs/inputs/documents.ts';
 import { EFFECTS, type EffectsFile, type WrittenOwnService } from '../../../runs/roles.ts';
-import { concealing } from '../../../runs/secrets.ts';
-import { attended } from '../../output/attended.ts';
-import { note, print } from '../../output/terminal.ts';
+import { createSecretHider } from '../../../runs/secrets.ts';
+import { withProgressAndInterrupt } from '../../output/attended.ts';
+import { print, printToStderr } from '../../output/terminal.ts';
 
 interface LearnOptions extends Containment {
   readonly serve?: string;
@@ -102,7 +102,7 @@ async function draftEffectsFile(
     const name = names.find((each) => options[each] !== undefined)?.replace('passEnv', 'pass-env');
     if (name !== undefined) throw usageError(`--${name} would do nothing ${why}`);
   };
-  if (file !== undefined && kindOf(file) === 'effects') {
+  if (file !== undefined && documentKindOf(file) === 'effects') {
     unused(['serve', 'host', 'webhook', 'url', 'env', 'passEnv', 'allow', 'upstream'], 'beside an effects file');
     /** `written` is the file's content, with the requests that the harness has derived from its `client`. */
     const { client, written } = await specFrom(file, { ...options, ...(signal && { signal }) });
@@ -114,8 +114,8 @@ async function draftEffectsFile(
   if (serve === undefined) unused(['webhook'], 'without --serve');
   if (options.webhook !== undefined && !/^\/\S*$/.test(options.webhook))
     throw usageError('--webhook takes a path, such as /hooks/stripe');
-  const bytes = file === undefined ? undefined : orThrow(shownName(file), readBytes(file, LIMITS.failureBytes));
-  const recording = bytes && orThrow(shownName(file ?? ''), EFFECTS.recordingIn(bytes, options.host));
+  const bytes = file === undefined ? undefined : orThrow(pathForMessage(file), readBytes(file, LIMITS.failureBytes));
+  const recording = bytes && orThrow(pathForMessage(file ?? ''), EFFECTS.recordingIn(bytes, options.host));
   const upstreams = pairsOf('--upstream', options.upstream, /^https?:\/\/[^\s/@]+(\/\S*)?$/);
   const services = Object.entries(upstreams).map(([name, upstream]) => ({ name, upstream }));
   const given = {
@@ -127,7 +127,7 @@ async function draftEffectsFile(
     env: pairsOf('--env', options.env),
     passEnv: [...(options.passEnv ?? [])],
     allow: (options.allow ?? []).map((each) => (each.startsWith('/') ? each : integerFrom('--allow', each, 1, 65_535))),
-    isContained: (file === undefined || serve !== undefined) && containment(options, { services }),
+    isContained: (file === undefined || serve !== undefined) && decideContainment(options, { services }),
   };
   return (file ?? serve) === undefined
     ? EFFECTS.learnScript(given)
@@ -147,25 +147,30 @@ function folderOfDraft(): string {
 function learnFromCompose(file: string, bytes: Uint8Array, options: LearnOptions): void {
   const [option] = Object.keys(options).map((name) => name.replace(/[A-Z]/g, '-$&').toLowerCase());
   if (option !== undefined) throw usageError(`--${option} would do nothing beside a Compose file`);
-  /** `concealing` returns a function that masks secrets, so a value is a secret if that function changes it. */
-  const looksSecret = (name: string, value: string) => concealing([], {}, [], [[name, value]])(value) !== value;
+  /** `createSecretHider` returns a function that masks secrets, so a value is a secret if that function changes it. */
+  const looksSecret = (name: string, value: string) => createSecretHider([], {}, [], [[name, value]])(value) !== value;
   const here = folderOfDraft();
   const draft = EFFECTS.learnCompose({ bytes, path: resolve(file), here, environment: process.env, looksSecret });
-  print(orThrow(shownName(file), draft).trimEnd());
-  note(`The paths in the draft are right for a file in ${here}.`);
-  note('Check each line under "guessed" and delete it, and add an action; then: finality test effects FILE');
+  print(orThrow(pathForMessage(file), draft).trimEnd());
+  printToStderr(`The paths in the draft are right for a file in ${here}.`);
+  printToStderr('Check each line under "guessed" and delete it, and add an action; then: finality test effects FILE');
 }
 
 async function learn(command: readonly string[], options: LearnOptions): Promise<void> {
   const file = inputFileIn(command);
-  if (file !== undefined && kindOf(file) !== 'effects') {
-    const bytes = orThrow(shownName(file), readBytes(file, LIMITS.failureBytes));
+  if (file !== undefined && documentKindOf(file) !== 'effects') {
+    const bytes = orThrow(pathForMessage(file), readBytes(file, LIMITS.failureBytes));
     if (EFFECTS.isComposeFile(file, bytes)) return learnFromCompose(file, bytes, options);
   }
-  const draft = await attended(async ({ signal, onStart }) => {
+  const draft = await withProgressAndInterrupt(async ({ signal, onStart }) => {
     onStart?.();
     const learnedDraft = await draftEffectsFile(command, options, signal);
-    const conceal = concealing(process.argv.slice(2), process.env, [], Object.entries(pairsOf('--env', options.env)));
+    const conceal = createSecretHider(
+      process.argv.slice(2),
+      process.env,
+      [],
+      Object.entries(pairsOf('--env', options.env)),
+    );
     return signal?.aborted === true
       ? undefined
       : orThrow('', learnedDraft.ok ? learnedDraft : conceal(learnedDraft), EXIT.targetUnusable);
@@ -175,7 +180,7 @@ async function learn(command: readonly string[], options: LearnOptions): Promise
     return;
   }
   print(JSON.stringify(withoutSecrets(draft), null, 2));
-  note('Check each line under "guessed" and delete it; then: finality test effects FILE');
+  printToStderr('Check each line under "guessed" and delete it; then: finality test effects FILE');
 }
 
 /** A draft is committed, so a variable that holds a secret moves to `passEnv`, and a command loses its secrets. */
@@ -183,7 +188,7 @@ function withoutSecrets({ env = {}, passEnv = [], ...draft }: EffectsFile): Effe
   const variables = Object.entries(env);
   /** What the harness fills in is no secret of the user's. */
   const own = variables.map(([name, value]): [string, string] => [name, value.replace(/\{database\.\w+\}/g, '')]);
-  const conceal = concealing(process.argv.slice(2), process.env, [], own);
+  const conceal = createSecretHider(process.argv.slice(2), process.env, [], own);
   const secret = own
     .filter(([name, value]) => name.startsWith('CLIENT_') || conceal(value) !== value)
     .map(([name]) => name);

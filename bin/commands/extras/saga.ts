@@ -11,12 +11,12 @@ import { recoveryText } from '../../../extras/incidents/reports/text.ts';
 import type { Recovery } from '../../../properties/results/recovery.ts';
 import { exitCodeAfterFailedWrite, exitCodeOfRecovery } from '../../../runs/exit-code.ts';
 import { recoveryOfFiles } from '../../../runs/extras/incidents/journals.ts';
-import { writeWhole } from '../../../runs/files.ts';
+import { writeAtomically } from '../../../runs/files.ts';
 import { InputError, problemsText, usageError } from '../../../runs/input-error.ts';
 import { durationFrom, workflowDocumentFrom } from '../../../runs/inputs/documents.ts';
 import { pageAssets } from '../../../runs/page-assets.ts';
-import { refuseForeign } from '../../../runs/store/results.ts';
-import { note, paint, print } from '../../output/terminal.ts';
+import { refuseOverwritingOtherFiles } from '../../../runs/store/results.ts';
+import { print, printToStderr, terminalColours } from '../../output/terminal.ts';
 
 interface SagaOptions {
   readonly workflow?: readonly string[];
@@ -67,7 +67,7 @@ Examples:
         ...(options.saga !== undefined && { saga: options.saga }),
       });
       refuseEmpty(recovery, files, options.saga);
-      print(options.json === true ? recoveryJson(recovery) : recoveryText(recovery, paint()));
+      print(options.json === true ? recoveryJson(recovery) : recoveryText(recovery, terminalColours()));
       process.exitCode = exitCodeOfRecovery(recovery);
       if (options.html !== undefined) writePage(options.html, recovery, files);
     });
@@ -77,10 +77,10 @@ function writePage(file: string, recovery: Recovery, files: readonly string[]): 
   if (file === '' || files.some((each) => resolve(each) === resolve(file)))
     throw usageError('--html needs a file, and it may not be a journal');
   /** This refuses to overwrite a file that this tool has not written. */
-  refuseForeign({ html: file });
-  const written = writeWhole(file, recoveryPage(recovery, pageAssets()));
+  refuseOverwritingOtherFiles({ html: file });
+  const written = writeAtomically(file, recoveryPage(recovery, pageAssets()));
   if (written.ok) return;
-  note(problemsText(file, written.problems));
+  printToStderr(problemsText(file, written.problems));
   process.exitCode = exitCodeAfterFailedWrite(Number(process.exitCode));
 }
 

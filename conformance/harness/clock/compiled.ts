@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { provideBuild } from '../../io/c-build.ts';
-import { builtFile, IS_SOURCE, packaged } from '../../io/package-files.ts';
+import { builtFile, IS_SOURCE, pathInPackage } from '../../io/package-files.ts';
 import { UNLAUNCHED_NAMES } from './executables.ts';
 
 const COMMON_FLAGS = ['-O2', `-DUNLAUNCHED_NAMES="/${UNLAUNCHED_NAMES.join('/')}/"`];
@@ -17,9 +17,10 @@ const VDSO_FLAGS = [
   '-Wl,-T,vdso.lds,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1',
 ];
 
-const librarySources = (): string => (IS_SOURCE ? packaged('conformance/harness/clock/library') : builtFile('clock'));
+const librarySources = (): string =>
+  IS_SOURCE ? pathInPackage('conformance/harness/clock/library') : builtFile('clock');
 const launcherSources = (): string =>
-  IS_SOURCE ? packaged('conformance/harness/clock/launcher') : builtFile('launcher');
+  IS_SOURCE ? pathInPackage('conformance/harness/clock/launcher') : builtFile('launcher');
 
 /** Whether the compiled library can read the condition variables of the installed glibc. The variable makes it run `check_conditions` of `library/locks.c`. */
 function fits(path: string): boolean {

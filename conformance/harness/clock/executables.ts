@@ -4,7 +4,7 @@
  */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
-import { attempt } from '../../io/launch/tree.ts';
+import { undefinedIfThrows } from '../../io/launch/tree.ts';
 
 const PT_INTERP = 3;
 const HEAD_BYTES = 4_096;
@@ -17,7 +17,7 @@ const CONTAINER_CLIENTS = ['docker', 'docker-compose', 'podman', 'nerdctl', 'kub
 export const UNLAUNCHED_NAMES: readonly string[] = [...LOADERS, ...CONTAINER_CLIENTS, 'snap'];
 
 /** The harness's own script for a service's tools is a loader too. */
-export const isLoader = (path: string): boolean =>
+export const isLoadingTool = (path: string): boolean =>
   LOADERS.includes(basename(path)) || /\/site-\w+\/tools-[\w-]+$/.test(path);
 
 export const isContainerClient = (path: string): boolean => CONTAINER_CLIENTS.includes(basename(path));
@@ -29,14 +29,14 @@ export function whyLibraryCannotReach(
   path: string,
   { isInterpreter = false, allowsGo = false } = {},
 ): string | undefined {
-  const file = attempt(() => openSync(path, 'r'));
+  const file = undefinedIfThrows(() => openSync(path, 'r'));
   if (file === undefined) return undefined;
   const at = (position: bigint) => {
     const bytes = Buffer.alloc(HEAD_BYTES);
     readSync(file, bytes, 0, HEAD_BYTES, position);
     return bytes;
   };
-  const why = attempt(() => {
+  const why = undefinedIfThrows(() => {
     const head = at(0n);
     const interpreter = /^#! *(\S+)/.exec(head.toString('latin1'))?.[1];
     if (interpreter !== undefined && !isInterpreter) return whyLibraryCannotReach(interpreter, { isInterpreter: true });

@@ -2,8 +2,8 @@
  * The processes on one clock. The caller moves the clock, and then awaits `rest`, which wakes the sleepers and polls all threads until none runs. Each poll
  * reads /proc, and stores what it has seen in the `WatchedThread`s for the getters here.
  */
-import { asDelay, yieldToEventLoop } from '../../io/clock.ts';
-import { procFile } from '../../io/launch/tree.ts';
+import { nonNegativeDelay, yieldToEventLoop } from '../../io/clock.ts';
+import { readProcFile } from '../../io/launch/tree.ts';
 import { DAY, SECOND } from '../effects-file/lengths.ts';
 import { OffClockDetector } from './off-clock-detector.ts';
 import type { SharedClock } from './shared-clock.ts';
@@ -58,7 +58,7 @@ interface Follower {
 type Poll = 'ran' | 'quiet' | 'given up';
 
 /** Field 4 of the process's `stat`, which is the second after its name. */
-const parentOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[1]);
+const parentOf = (pid: number): number => Number(readProcFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[1]);
 
 export class Followers {
   readonly clock: SharedClock;
@@ -134,7 +134,7 @@ export class Followers {
     this.addNewProcesses();
     /** A store starts a process for each connection, which may have no role yet. */
     const isOfProgram = (pid: number, { role }: Follower): boolean =>
-      role === undefined ? !STORE.test(procFile(`${pid}/comm`)) : role === 'program';
+      role === undefined ? !STORE.test(readProcFile(`${pid}/comm`)) : role === 'program';
     return [...this.processes].filter((each) => isOfProgram(...each)).map(([pid]) => pid);
   }
 
@@ -185,7 +185,10 @@ export class Followers {
     clearTimeout(this.reminder);
     if (sleepers.length === 0) return;
     const leftMs = Math.min(DAY, ...sleepers.map(({ deadline }) => deadline - clock.now));
-    this.reminder = setTimeout(() => void clock.waker.wake(this.stillAsleepOf(sleepers)), asDelay(leftMs)).unref();
+    this.reminder = setTimeout(
+      () => void clock.waker.wake(this.stillAsleepOf(sleepers)),
+      nonNegativeDelay(leftMs),
+    ).unref();
   }
 
   /**
@@ -261,8 +264,8 @@ export class Followers {
   private classify(pid: number, follower: Follower): void {
     const main = follower.threads.get(pid)?.thread;
     if (main === undefined || !this.offClock.examineProcess(main)) return;
-    if (!STORE.test(procFile(`${pid}/comm`))) follower.role = 'program';
-    else if (!HOUSEKEEPING.test(procFile(`${pid}/cmdline`))) follower.role = 'store';
+    if (!STORE.test(readProcFile(`${pid}/comm`))) follower.role = 'program';
+    else if (!HOUSEKEEPING.test(readProcFile(`${pid}/cmdline`))) follower.role = 'store';
     else {
       follower.role = 'housekeeping';
       main.close();

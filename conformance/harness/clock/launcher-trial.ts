@@ -22,7 +22,7 @@ function launchesShell(): boolean {
   try {
     if (clock.whyNoLauncher !== undefined) return false;
     const { status } = spawnSync(clock.launcher, [clock.path, '/bin/sh', 'sh', '-c', ':']);
-    return status === 0 && !clock.newStarts().some((report) => report.startsWith('stray\t'));
+    return status === 0 && !clock.takeNewReports().some((report) => report.startsWith('stray\t'));
   } finally {
     clock.close();
     rmSync(folder, { recursive: true, force: true });

@@ -4,8 +4,8 @@
  */
 import { existsSync, readlinkSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { attempt, procFile } from '../../io/launch/tree.ts';
-import { isContainerClient, isLoader, whyLibraryCannotReach } from './executables.ts';
+import { readProcFile, undefinedIfThrows } from '../../io/launch/tree.ts';
+import { isContainerClient, isLoadingTool, whyLibraryCannotReach } from './executables.ts';
 import type { SharedClock } from './shared-clock.ts';
 import { type Thread, tracerOf } from './threads.ts';
 import { timedCallOf } from './unseen-waits.ts';
@@ -14,10 +14,10 @@ const WITHOUT_VARIABLES = 'it was started without LD_PRELOAD or FINALITY_CLOCK';
 const NOT_LAUNCHED =
   'the launcher could not start it: that needs a 64-bit program without setuid, which a process on the clock starts by execve, execvp or posix_spawn';
 
-const programOf = (pid: number): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/exe`));
+const programOf = (pid: number): string | undefined => undefinedIfThrows(() => readlinkSync(`/proc/${pid}/exe`));
 
 /** When the process began, in ticks since the machine did: field 22 of its `stat`, counted from field 3, which follows its name. */
-const startTickOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
+const startTickOf = (pid: number): number => Number(readProcFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
 
 export class OffClockDetector {
   /** Describes the first process that was found off the clock. */
@@ -48,7 +48,7 @@ export class OffClockDetector {
    *   stray    /srv/pay   it uses an alarm, …    the launcher cannot move the clock of this program, for this reason
    */
   readReports(): readonly number[] {
-    return this.clock.newStarts().flatMap((line) => {
+    return this.clock.takeNewReports().flatMap((line) => {
       const [pidOrKind = '', ...fields] = line.split('\t');
       const [program = '', why = ''] = fields;
       if (pidOrKind === 'timeout') this.noteSocketTimeout(fields);
@@ -81,7 +81,7 @@ export class OffClockDetector {
    * just loading a program, but that one reports again when it has the clock.
    */
   private mayBelongToOthers(pid: number): boolean {
-    const maps = procFile(`${pid}/maps`);
+    const maps = readProcFile(`${pid}/maps`);
     if (maps !== '') return !this.hasClockIn(maps);
     /** The maps of another user's process cannot be read. If that process is older than the harness, the harness has not started it. */
     return startTickOf(pid) < startTickOf(process.pid);
@@ -94,9 +94,9 @@ export class OffClockDetector {
 
   /** Returns false if the main thread has run meanwhile (each reading of `usage` is new), since it may then be loading a program. */
   examineProcess(main: Thread): boolean {
-    const { pid, usage } = main;
-    const [maps, program] = [procFile(`${pid}/maps`), programOf(pid)];
-    if (program === undefined || maps === '' || main.state !== 'S' || usage !== main.usage) return false;
+    const { pid, schedulingStats: usage } = main;
+    const [maps, program] = [readProcFile(`${pid}/maps`), programOf(pid)];
+    if (program === undefined || maps === '' || main.state !== 'S' || usage !== main.schedulingStats) return false;
     /** The launcher reports each program that its descendants start. */
     const tracer = tracerOf(pid);
     const isBelowLauncher = tracer !== undefined && this.isLauncher(programOf(tracer));
@@ -106,10 +106,11 @@ export class OffClockDetector {
 
   /** Checks whether a thread waits with a timeout in real time. The thread has published no deadline, and has slept through a long jump. */
   examineWait(thread: Thread): void {
-    const { usage } = thread;
+    const { schedulingStats: usage } = thread;
     const [call, program] = [timedCallOf(thread, this.socketTimeouts), programOf(thread.pid)];
     if (call === undefined || program === undefined || this.isExcused(program)) return;
-    const isStillThere = thread.state === 'S' && this.clock.sleepOf(thread.tid) === undefined && usage === thread.usage;
+    const isStillThere =
+      thread.state === 'S' && this.clock.sleepOf(thread.tid) === undefined && usage === thread.schedulingStats;
     if (!isStillThere) return;
     this.noteOffClock(
       program,
@@ -132,7 +133,7 @@ export class OffClockDetector {
 
   /** Such a program only helps to load the one that is tested, and does none of the work whose timing matters. */
   private isExcused(path: string): boolean {
-    return isLoader(path) || this.goTools.has(path) || this.isLauncher(path);
+    return isLoadingTool(path) || this.goTools.has(path) || this.isLauncher(path);
   }
 
   /** Checks a program that the launcher does not run. `hasClock` is true if its process has the clock's variables. */

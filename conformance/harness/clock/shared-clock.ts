@@ -108,7 +108,7 @@ export class SharedClock {
   }
 
   /** The lines that `library/starts.c` and `launcher/reports.c` have written since the last call. */
-  newStarts(): readonly string[] {
+  takeNewReports(): readonly string[] {
     if (this.isClosed) return [];
     for (let size = 1; size > 0; this.unread += this.buffer.toString('utf8', 0, size))
       size = readSync(this.starts, this.buffer);
@@ -127,7 +127,7 @@ export class SharedClock {
   private whyNotLoaded(): string | undefined {
     chmodSync(this.environment.LD_PRELOAD, 0o755);
     spawnSync('/bin/sh', ['-c', ':'], { env: this.environment });
-    if (this.newStarts().length > 0) return undefined;
+    if (this.takeNewReports().length > 0) return undefined;
     return '/bin/sh did not load the clock: TMPDIR must allow programs, and have no space or colon in its path';
   }
 

@@ -8,8 +8,8 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import { machineTime, preciseTime } from '../../io/clock.ts';
-import { onClock, putProcessOn, type RoutedClock, routeClocks } from '../../io/clock-routing.ts';
-import { hasEnded } from '../../io/timer-watch.ts';
+import { installClockRouters, type RoutedClock, runOnClock, setClockOfProcess } from '../../io/clock-routing.ts';
+import { hasTimerEnded } from '../../io/timer-watch.ts';
 import * as real from '../../io/timers.ts';
 
 type Callback = (...values: unknown[]) => unknown;
@@ -30,20 +30,20 @@ export class SkippingClock {
   /** The timers that `leaveTimers` has given up. */
   private readonly inRealTime = new WeakSet<NodeJS.Timeout>();
   /**
-   * The functions that replace the global ones inside this clock. `routeClocks` patches the globals, so that code which runs in
+   * The functions that replace the global ones inside this clock. `installClockRouters` patches the globals, so that code which runs in
    * `onClock(routed, …)` gets these functions. It returns the function that releases the patch.
    */
   private readonly routed = this.functions();
-  private readonly unroute = routeClocks();
+  private readonly unroute = installClockRouters();
 
   /** Runs the work, and all that it starts, on this clock. */
   inside<Result>(work: () => Result): Result {
-    return onClock(this.routed, work);
+    return runOnClock(this.routed, work);
   }
 
   /** Puts all code of this process on this clock, permanently. */
   takeWholeProcess(): void {
-    putProcessOn(this.routed);
+    setClockOfProcess(this.routed);
   }
 
   /** How long it is until the next timer is due. */
@@ -60,7 +60,7 @@ export class SkippingClock {
     const now = this.elapsed;
     for (const [handle, timer] of this.pending) {
       if (timer.dueAt > now || this.timers.get(handle) !== timer) continue;
-      if (hasEnded(handle) || this.inRealTime.has(handle)) continue;
+      if (hasTimerEnded(handle) || this.inRealTime.has(handle)) continue;
       try {
         yield timer.fire();
       } catch (error) {
@@ -85,12 +85,12 @@ export class SkippingClock {
 
   /** The monotonic time in ms, with what was skipped. `onClock(undefined, …)` reads the real clock. */
   private get elapsed(): number {
-    return onClock(undefined, preciseTime) + this.skippedMs;
+    return runOnClock(undefined, preciseTime) + this.skippedMs;
   }
 
   /** The timers that may still fire early, the earliest first. */
   private get pending(): readonly (readonly [NodeJS.Timeout, Timer])[] {
-    for (const handle of this.timers.keys()) if (hasEnded(handle)) this.timers.delete(handle);
+    for (const handle of this.timers.keys()) if (hasTimerEnded(handle)) this.timers.delete(handle);
     return [...this.timers]
       .filter(([handle]) => !this.inRealTime.has(handle))
       .sort(([, one], [, other]) => one.dueAt - other.dueAt);
@@ -121,9 +121,9 @@ export class SkippingClock {
   }
 
   private functions(): RoutedClock {
-    const dateNow = (): number => onClock(undefined, machineTime) + this.skippedMs;
+    const dateNow = (): number => runOnClock(undefined, machineTime) + this.skippedMs;
     const bigint = (): bigint =>
-      onClock(undefined, () => process.hrtime.bigint()) + BigInt(this.skippedMs) * 1_000_000n;
+      runOnClock(undefined, () => process.hrtime.bigint()) + BigInt(this.skippedMs) * 1_000_000n;
     const hrtime = ([seconds, nanoseconds] = [0, 0]): readonly number[] => {
       const since = bigint() - BigInt(seconds) * NANOSECONDS - BigInt(nanoseconds);
       return [Number(since / NANOSECONDS), Number(since % NANOSECONDS)];

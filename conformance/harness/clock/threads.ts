@@ -3,12 +3,12 @@
  * files open until it is closed.
  */
 import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
-import { attempt, procFile } from '../../io/launch/tree.ts';
+import { readProcFile, undefinedIfThrows } from '../../io/launch/tree.ts';
 
 const buffer = Buffer.alloc(1_024);
 
 export const threadIdsOf = (pid: number): readonly number[] =>
-  (attempt(() => readdirSync(`/proc/${pid}/task`)) ?? []).map(Number);
+  (undefinedIfThrows(() => readdirSync(`/proc/${pid}/task`)) ?? []).map(Number);
 
 /** The state follows the name of the program, which is in brackets and may have any character. */
 const stateIn = (stat: string): string => (stat === '' ? 'Z' : stat.charAt(stat.lastIndexOf(')') + 2));
@@ -18,7 +18,7 @@ export const isAwake = (state: string): boolean => state === 'R' || state === 'D
 
 /** Returns the id of the process that traces the thread by `ptrace`, if any. */
 export const tracerOf = (tid: number): number | undefined =>
-  Number(/^TracerPid:\s*(\d+)/m.exec(procFile(`${tid}/status`))?.[1]) || undefined;
+  Number(/^TracerPid:\s*(\d+)/m.exec(readProcFile(`${tid}/status`))?.[1]) || undefined;
 
 /** Leaves out each process that traces another one of the list. A tracer must keep running, or the processes that it traces can neither stop nor go on. */
 export function withoutTracers(pids: readonly number[]): readonly number[] {
@@ -27,7 +27,7 @@ export function withoutTracers(pids: readonly number[]): readonly number[] {
 }
 
 export const isComputing = (pid: number): boolean =>
-  threadIdsOf(pid).some((tid) => isAwake(stateIn(procFile(`${pid}/task/${tid}/stat`))));
+  threadIdsOf(pid).some((tid) => isAwake(stateIn(readProcFile(`${pid}/task/${tid}/stat`))));
 
 export class Thread {
   readonly pid: number;
@@ -48,15 +48,15 @@ export class Thread {
   get state(): string {
     const state = stateIn(this.read('stat'));
     if (state !== 't') return state;
-    const { usage } = this;
-    const isTracerAwake = isAwake(stateIn(procFile(`${tracerOf(this.tid)}/stat`)));
-    const hasStayedStopped = stateIn(this.read('stat')) === 't' && usage === this.usage;
+    const { schedulingStats: usage } = this;
+    const isTracerAwake = isAwake(stateIn(readProcFile(`${tracerOf(this.tid)}/stat`)));
+    const hasStayedStopped = stateIn(this.read('stat')) === 't' && usage === this.schedulingStats;
     return !isTracerAwake && hasStayedStopped ? 'T' : 'R';
   }
 
   /** A text that changes whenever the thread has run. Some kernels have no `schedstat`. */
-  get usage(): string {
-    return this.read('schedstat') || procFile(`${this.pid}/task/${this.tid}/status`);
+  get schedulingStats(): string {
+    return this.read('schedstat') || readProcFile(`${this.pid}/task/${this.tid}/status`);
   }
 
   /**
@@ -81,10 +81,10 @@ export class Thread {
     if (!this.files.has(name) && !this.isClosed)
       this.files.set(
         name,
-        attempt(() => openSync(`/proc/${this.pid}/task/${this.tid}/${name}`, 'r')),
+        undefinedIfThrows(() => openSync(`/proc/${this.pid}/task/${this.tid}/${name}`, 'r')),
       );
     const file = this.files.get(name);
-    const size = file === undefined ? 0 : (attempt(() => readSync(file, buffer, 0, buffer.length, 0)) ?? 0);
+    const size = file === undefined ? 0 : (undefinedIfThrows(() => readSync(file, buffer, 0, buffer.length, 0)) ?? 0);
     return buffer.toString('latin1', 0, size);
   }
 }

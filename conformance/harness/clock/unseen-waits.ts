@@ -3,7 +3,7 @@
  * the number and the arguments of the system call that a thread is in. `SYSTEM_CALLS` says where each call has its timeout.
  */
 import { readdirSync, readlinkSync } from 'node:fs';
-import { attempt, procFile } from '../../io/launch/tree.ts';
+import { readProcFile, undefinedIfThrows } from '../../io/launch/tree.ts';
 import type { ThreadId } from './waker.ts';
 
 /** Where a system call has its timeout: always, as a pointer or a number of ms at this index, or in its socket. */
@@ -61,12 +61,12 @@ export function isParkedIn(systemCall: string): boolean {
  * `read socket:[123]` for each timeout of a socket.
  */
 export function timedCallOf({ pid, tid }: ThreadId, socketTimeouts: ReadonlySet<string>): string | undefined {
-  const [number = '', ...words] = procFile(`${pid}/task/${tid}/syscall`).trim().split(' ');
+  const [number = '', ...words] = readProcFile(`${pid}/task/${tid}/syscall`).trim().split(' ');
   const [name, , , timeout] = systemCallOf(number) ?? [];
   if (timeout === undefined || timeout === 'always') return name;
   const argument = (index: number) => BigInt(words[index] ?? 0);
   if (typeof timeout === 'string') {
-    const file = attempt(() => readlinkSync(`/proc/${pid}/fd/${argument(0)}`));
+    const file = undefinedIfThrows(() => readlinkSync(`/proc/${pid}/fd/${argument(0)}`));
     return socketTimeouts.has(`${timeout} ${file}`) ? name : undefined;
   }
   const isTimed =
@@ -76,7 +76,9 @@ export function timedCallOf({ pid, tid }: ThreadId, socketTimeouts: ReadonlySet<
 
 /** The descriptors of the process that are armed timers. A wait for such a timer has no timeout of its own. */
 export function armedTimersOf(pid: number): readonly string[] {
-  return (attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? [])
-    .filter((descriptor) => attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) === 'anon_inode:[timerfd]')
-    .filter((descriptor) => /^it_value: \((?!0, 0\))/m.test(procFile(`${pid}/fdinfo/${descriptor}`)));
+  return (undefinedIfThrows(() => readdirSync(`/proc/${pid}/fd`)) ?? [])
+    .filter(
+      (descriptor) => undefinedIfThrows(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) === 'anon_inode:[timerfd]',
+    )
+    .filter((descriptor) => /^it_value: \((?!0, 0\))/m.test(readProcFile(`${pid}/fdinfo/${descriptor}`)));
 }

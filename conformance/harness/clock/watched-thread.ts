@@ -56,7 +56,9 @@ export class WatchedThread {
   hasSleptOn(dueUntil: DueUntil): boolean {
     const { thread, sleep } = this;
     const isDue = sleep !== undefined && sleep.deadline <= dueUntil();
-    return this.isSleepCurrent && !isDue && thread.state === 'S' && `usage ${thread.usage}` === this.lastActivity;
+    return (
+      this.isSleepCurrent && !isDue && thread.state === 'S' && `usage ${thread.schedulingStats}` === this.lastActivity
+    );
   }
 
   /**
@@ -109,6 +111,6 @@ export class WatchedThread {
 
   /** Changes whenever the thread has done something. A thread that wakes itself runs all the time, so there only a new deadline counts. */
   private get activity(): string {
-    return this.sleep?.wakesItself ? `deadline ${this.sleep.deadline}` : `usage ${this.thread.usage}`;
+    return this.sleep?.wakesItself ? `deadline ${this.sleep.deadline}` : `usage ${this.thread.schedulingStats}`;
   }
 }

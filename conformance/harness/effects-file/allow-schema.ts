@@ -3,7 +3,7 @@
  * which it may still reach. The `describe` texts are copied into the reference in docs/.
  */
 import * as z from 'zod';
-import { matching } from './parts.ts';
+import { stringWithPattern } from './parts.ts';
 
 const port = z.int().min(1).max(65_535);
 
@@ -11,7 +11,7 @@ export const allow = z
   .array(
     z.union([
       port,
-      matching(/^\//, 'This is no path of a socket', 'Write a whole path, or a port without quotes.'),
+      stringWithPattern(/^\//, 'This is no path of a socket', 'Write a whole path, or a port without quotes.'),
       z.strictObject({
         port: port.describe('A loopback port.'),
         faults: z.boolean().optional().describe('`false` exempts the port: no connection to it is cut or held.'),

@@ -5,14 +5,14 @@
  */
 import * as z from 'zod';
 import { MEANINGS } from './answer-schema.ts';
-import { command, matching, name, oneOrMore, pointer, request, sql, variable, without } from './parts.ts';
+import { command, name, oneOrMore, pointer, request, sql, stringWithPattern, variable, without } from './parts.ts';
 
 const names = oneOrMore(name).optional();
 
 /** How `keep` says where a response has a value. */
 export const SOURCE = /^(\/.*|header:\S+( .*\*.*)?|text:.*\*.*)$/;
 
-const source = matching(
+const source = stringWithPattern(
   SOURCE,
   'This does not say where the value is',
   'Write a JSON pointer, "header:NAME", or "text:" and the text around it with * in its place.',
@@ -111,7 +111,11 @@ export const database = z.strictObject({
     .describe(
       'A command that makes the tables and the first rows. It runs once, for up to ten times `runMs`, and each process gets a copy of its result.',
     ),
-  server: matching(/^env:[A-Za-z_]\w*$/, 'This names no variable', 'Put the URL into a variable, and write "env:NAME".')
+  server: stringWithPattern(
+    /^env:[A-Za-z_]\w*$/,
+    'This names no variable',
+    'Put the URL into a variable, and write "env:NAME".',
+  )
     .optional()
     .describe(
       '`env:NAME` names the variable with the URL of a running server. Without this field, the harness starts a server.',

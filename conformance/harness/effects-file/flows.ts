@@ -19,7 +19,7 @@ export const undoesAction = (undo: Action, action: Action): boolean =>
  * Returns the actions that may follow this one: those that come `after` it. The fault `followed` sends an action that undoes this one.
  * So if none of them does, those that do are added, unless the file lists that fault under `without`.
  */
-export function sequelsOf(action: Action, spec: Spec): readonly Action[] {
+export function followingActionsOf(action: Action, spec: Spec): readonly Action[] {
   const later = spec.actions.filter((each) => actionsBefore(each, spec).includes(action));
   const isUndo = (each: Action) => undoesAction(each, action);
   const needsUndo = !later.some(isUndo) && isAskedFor('followed', spec, action);

@@ -9,37 +9,51 @@
  * `{order}`.
  */
 
-import { misspeltName } from '../../../model/nearest-name.ts';
-import { type Answered, itemsIn, STATES, stateIn } from '../../io/listing.ts';
-import { asText, filled, leavesOf, pointedAt, type Values } from '../../io/values.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
+import {
+  itemsInListResponse,
+  LISTED_EFFECT_STATES,
+  type ListResponseBody,
+  stateOfListedItem,
+} from '../../io/listing.ts';
+import {
+  asText,
+  leavesOf,
+  type PlaceholderLookup,
+  valueAtJsonPointer,
+  withPlaceholdersFilled,
+} from '../../io/values.ts';
 import type { EffectChange } from '../events/events.ts';
 import { amountFrom } from '../events/money.ts';
 import type { SightedValue } from '../events/records.ts';
-import { type EffectsFilePath, type Lookups, nearestOf } from './lookups.ts';
+import { type EffectsFilePath, type NameLookupLog, nearestNameSuffix } from './lookups.ts';
 import type { EffectSpec, RouteSpec } from './spec.ts';
 
 /** Whether the query itself names the order or its id, so that all items of the response belong to that order. */
 export const isForOneOrder = (list: RouteSpec): boolean =>
   /\{order\}|\{id\}|:id\b/.test(JSON.stringify([list.call, list.run, list.sql, list.with, list.body, list.form]));
 
-function filterByOrder(list: RouteSpec, items: readonly unknown[], values: Values): readonly unknown[] {
+function filterByOrder(list: RouteSpec, items: readonly unknown[], values: PlaceholderLookup): readonly unknown[] {
   if (list.count !== undefined) return items;
   if (list.where !== undefined) {
     const conditions = Object.entries(list.where).map(([pointer, wanted]) => ({
       pointer,
-      wanted: asText(filled(wanted, values)),
+      wanted: asText(withPlaceholdersFilled(wanted, values)),
     }));
     return items.filter((item) =>
-      conditions.every(({ pointer, wanted }) => asText(pointedAt(item, pointer)) === wanted),
+      conditions.every(({ pointer, wanted }) => asText(valueAtJsonPointer(item, pointer)) === wanted),
     );
   }
   return isForOneOrder(list) ? items : items.filter((item) => JSON.stringify(item).includes(String(values('order'))));
 }
 
-export const itemsOfOrder = (list: RouteSpec, answer: Answered, values: Values): readonly unknown[] =>
-  filterByOrder(list, itemsIn(list, answer, values), values);
+export const itemsOfOrder = (
+  list: RouteSpec,
+  answer: ListResponseBody,
+  values: PlaceholderLookup,
+): readonly unknown[] => filterByOrder(list, itemsInListResponse(list, answer, values), values);
 
-export interface Listed {
+export interface ListedEffects {
   /** One change for each item that is held or applied, as if it had just been made. */
   readonly changes: readonly EffectChange[];
   /** The count in words for a report, such as "2 refund for order-1a (paid, paid)". */
@@ -52,12 +66,17 @@ export interface Listed {
 }
 
 /** Looks up the pointers of `where`, `amount` and `state`. If no item has such a field, the count is wrong, so nothing passes. */
-function lookUpPointers(path: EffectsFilePath, list: RouteSpec, items: readonly unknown[], lookups: Lookups): void {
+function lookUpPointers(
+  path: EffectsFilePath,
+  list: RouteSpec,
+  items: readonly unknown[],
+  lookups: NameLookupLog,
+): void {
   const { state, amount, where = {} } = list;
   const fields = leavesOf(items[0]).map(([name]) => `/${name.replaceAll('.', '/')}`);
   const lookUp = (pointer: string, place: EffectsFilePath) => {
-    if (items.some((item) => pointedAt(item, pointer) !== undefined)) lookups.find(place);
-    else lookups.miss(place, `no item of "list" had "${pointer}"${nearestOf(pointer, fields)}`, true);
+    if (items.some((item) => valueAtJsonPointer(item, pointer) !== undefined)) lookups.noteFound(place);
+    else lookups.noteMissed(place, `no item of "list" had "${pointer}"${nearestNameSuffix(pointer, fields)}`, true);
   };
   for (const pointer of Object.keys(where)) lookUp(pointer, [...path, 'where', pointer]);
   if (amount !== undefined) lookUp(amount, [...path, 'amount']);
@@ -68,35 +87,50 @@ function lookUpPointers(path: EffectsFilePath, list: RouteSpec, items: readonly 
  * Looks up the words under `held`, `stands` and `gone`. An item whose word the file does not list counts as gone. So a misspelling
  * under `held` or `stands` hides an effect, while one under `gone` changes no count.
  */
-function lookUpStateWords(path: EffectsFilePath, list: RouteSpec, items: readonly unknown[], lookups: Lookups): void {
+function lookUpStateWords(
+  path: EffectsFilePath,
+  list: RouteSpec,
+  items: readonly unknown[],
+  lookups: NameLookupLog,
+): void {
   const { state: pointer } = list;
   if (pointer === undefined) return;
-  const seenWords = items.map((item) => pointedAt(item, pointer));
+  const seenWords = items.map((item) => valueAtJsonPointer(item, pointer));
   const unlistedWords = items
-    .filter((item) => stateIn(list, item) === undefined)
-    .flatMap((item) => asText(pointedAt(item, pointer)) ?? []);
-  for (const state of STATES) {
+    .filter((item) => stateOfListedItem(list, item) === undefined)
+    .flatMap((item) => asText(valueAtJsonPointer(item, pointer)) ?? []);
+  for (const state of LISTED_EFFECT_STATES) {
     const affectsCount = state !== 'gone';
     for (const [index, word] of (list[state] ?? []).entries()) {
-      const meant = unlistedWords.find((each) => each === String(word)) ?? misspeltName(String(word), unlistedWords);
+      const meant =
+        unlistedWords.find((each) => each === String(word)) ?? intendedNameIfTypo(String(word), unlistedWords);
       const notSeen = `no item of "list" was ${JSON.stringify(word)}`;
       if (seenWords.includes(word)) {
-        lookups.find([...path, state]);
-        lookups.find([...path, state, index]);
+        lookups.noteFound([...path, state]);
+        lookups.noteFound([...path, state, index]);
       } else if (meant !== undefined) {
-        lookups.miss([...path, state, index], `${notSeen}; the nearest is "${meant}"`, affectsCount);
+        lookups.noteMissed([...path, state, index], `${notSeen}; the nearest is "${meant}"`, affectsCount);
       } else if (unlistedWords.length > 0 && affectsCount) {
-        lookups.miss([...path, state], `${notSeen}, and one was "${unlistedWords[0]}", which counts as gone`, false);
+        lookups.noteMissed(
+          [...path, state],
+          `${notSeen}, and one was "${unlistedWords[0]}", which counts as gone`,
+          false,
+        );
       }
     }
   }
 }
 
 /** A list either counts a fixed text (`count`), or has items with fields. */
-export function lookUpNames(path: EffectsFilePath, list: RouteSpec, items: readonly unknown[], lookups: Lookups): void {
+export function lookUpNames(
+  path: EffectsFilePath,
+  list: RouteSpec,
+  items: readonly unknown[],
+  lookups: NameLookupLog,
+): void {
   if (list.count !== undefined) {
-    if (items.length > 0) lookups.find([...path, 'count']);
-    else lookups.miss([...path, 'count'], `no answer to "list" had "${list.count}"`, false);
+    if (items.length > 0) lookups.noteFound([...path, 'count']);
+    else lookups.noteMissed([...path, 'count'], `no answer to "list" had "${list.count}"`, false);
   } else if (items.length > 0) {
     lookUpPointers(path, list, items, lookups);
     lookUpStateWords(path, list, items, lookups);
@@ -106,7 +140,7 @@ export function lookUpNames(path: EffectsFilePath, list: RouteSpec, items: reado
 const pathOfList = ({ name, place }: EffectSpec): EffectsFilePath => place ?? ['effects', name, 'list'];
 
 /** Where the file has, or would have, the `where` of this effect's list. */
-export const whereOf = (effect: EffectSpec): EffectsFilePath => [...pathOfList(effect), 'where'];
+export const pathOfWhereField = (effect: EffectSpec): EffectsFilePath => [...pathOfList(effect), 'where'];
 
 /** Matches the name of any order that the harness makes up. */
 const ORDER_NAME = /order-[\da-f]{10}/;
@@ -115,31 +149,31 @@ const ORDER_NAME = /order-[\da-f]{10}/;
 export function countListedEffects(
   counted: EffectSpec,
   list: RouteSpec,
-  answer: Answered,
-  values: Values,
-  lookups: Lookups,
-): Listed {
+  answer: ListResponseBody,
+  values: PlaceholderLookup,
+  lookups: NameLookupLog,
+): ListedEffects {
   const { name: effect, place } = counted;
-  const all = itemsIn(list, answer, values);
+  const all = itemsInListResponse(list, answer, values);
   lookUpNames(pathOfList(counted), list, all, lookups);
   const items = filterByOrder(list, all, values);
-  if (items.length > 0) lookups.find(whereOf(counted));
+  if (items.length > 0) lookups.noteFound(pathOfWhereField(counted));
   const isUnnamed = (item: unknown) => !items.includes(item) && !ORDER_NAME.test(JSON.stringify(item));
   const unnamedItems = list.where === undefined ? all.filter(isUnnamed).length : 0;
   const subject = String(values('order'));
   const changes = items.flatMap((item, index) => {
-    const to = stateIn(list, item);
-    const money = list.amount === undefined ? {} : { amount: amountFrom(pointedAt(item, list.amount)) ?? 0 };
+    const to = stateOfListedItem(list, item);
+    const money = list.amount === undefined ? {} : { amount: amountFrom(valueAtJsonPointer(item, list.amount)) ?? 0 };
     return to === 'held' || to === 'stands' ? [{ effect, subject, id: `item ${index + 1}`, to, ...money }] : [];
   });
   const { state } = list;
-  const words = state === undefined ? [] : items.map((item) => asText(pointedAt(item, state)) ?? 'no state');
+  const words = state === undefined ? [] : items.map((item) => asText(valueAtJsonPointer(item, state)) ?? 'no state');
   /** A book may be named after a state, such as "paid". Its text must then not count the items that are in another state. */
   const isBook = place !== undefined;
   const itemCount = isBook ? changes.length : items.length;
   const count = `${itemCount === 0 ? 'no' : itemCount} ${effect} for ${subject}`;
   const states = words.length === 0 ? '' : ` (${words.join(', ')})`;
-  const revertedItems = items.filter((item) => stateIn(list, item) === 'gone').length;
+  const revertedItems = items.filter((item) => stateOfListedItem(list, item) === 'gone').length;
   return {
     changes,
     unnamedItems,

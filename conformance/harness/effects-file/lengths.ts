@@ -3,16 +3,16 @@ const UNITS = { day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1_000 
 export const { day: DAY, hour: HOUR, minute: MINUTE, second: SECOND } = UNITS;
 
 /** How small the steps of the virtual clock are, from large to small. Large steps are fast, but make timers late. So a failure is confirmed in `exact` ones. */
-export type Grain = 'coarse' | 'medium' | 'fine' | 'exact';
+export type ClockStepSize = 'coarse' | 'medium' | 'fine' | 'exact';
 
-export const LENGTH = /^[1-9]\d{0,6}[smhd]$/;
-export const LONGEST = 400 * DAY;
+export const DURATION_PATTERN = /^[1-9]\d{0,6}[smhd]$/;
+export const LONGEST_DURATION_MS = 400 * DAY;
 
 export const msOf = (length: string): number =>
   Number.parseInt(length, 10) * (Object.entries(UNITS).find(([name]) => name[0] === length.at(-1))?.[1] ?? 0);
 
 /** Words a duration, such as "91 seconds", "16 minutes" or "24 hours 1 minute". */
-export function lengthText(ms: number): string {
+export function durationAsText(ms: number): string {
   const count = (n: number, unit: string) => (n < 1 ? '' : `${Math.floor(n)} ${unit}${n < 2 ? '' : 's'}`);
   if (ms < 5 * MINUTE) return count(Math.max(1, Math.round(ms / SECOND)), 'second');
   const minutes = Math.round(ms / MINUTE);

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { pointerOf } from '../../../model/input.ts';
-import { misspeltName, nearestName } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo, nearestName } from '../../../model/nearest-name.ts';
 import { pointerInSource, type Spec } from './spec.ts';
 
 const missSchema = z.object({
@@ -19,37 +19,37 @@ const missSchema = z.object({
   /** The name of the store, if the miss is a store that the program has not used. */
   store: z.string().optional(),
 });
-export type Miss = z.infer<typeof missSchema>;
+export type MissedName = z.infer<typeof missSchema>;
 
 export const lookedUpSchema = z.object({ found: z.array(z.string()), missed: z.array(missSchema) });
-export type LookedUp = z.infer<typeof lookedUpSchema>;
+export type NameLookupResults = z.infer<typeof lookedUpSchema>;
 
 export type EffectsFilePath = readonly (string | number)[];
 
-export class Lookups {
+export class NameLookupLog {
   private readonly spec: Spec;
   private readonly found = new Set<string>();
-  private readonly missed = new Map<string, Miss>();
+  private readonly missed = new Map<string, MissedName>();
 
   constructor(spec: Spec) {
     this.spec = spec;
   }
 
-  find(path: EffectsFilePath): void {
+  noteFound(path: EffectsFilePath): void {
     this.found.add(pointerOf(path));
   }
 
-  miss(path: EffectsFilePath, text: string, isDecisive: boolean): void {
+  noteMissed(path: EffectsFilePath, text: string, isDecisive: boolean): void {
     const id = pointerOf(path);
     const known = this.missed.get(id);
     if (known === undefined || (isDecisive && !known.isDecisive))
-      this.missed.set(id, { id, text: `${placeOf(this.spec, path)}: ${text}`, isDecisive });
+      this.missed.set(id, { id, text: `${placeInFileText(this.spec, path)}: ${text}`, isDecisive });
   }
 
   /** A system may have a store that its actions do not need. But the program may also use another one, where it gets no faults. */
   missStore(path: EffectsFilePath, store: string): void {
     const id = pointerOf(path);
-    const text = `${placeOf(this.spec, path)}: the program neither read nor wrote ${store} while it was tested`;
+    const text = `${placeInFileText(this.spec, path)}: the program neither read nor wrote ${store} while it was tested`;
     this.missed.set(id, { id, text, isDecisive: false, store });
   }
 
@@ -57,21 +57,26 @@ export class Lookups {
   hint(path: EffectsFilePath, text: string): void {
     const id = pointerOf(path);
     if (!this.missed.has(id))
-      this.missed.set(id, { id, text: `${placeOf(this.spec, path)}: ${text}`, isDecisive: false, isHint: true });
+      this.missed.set(id, {
+        id,
+        text: `${placeInFileText(this.spec, path)}: ${text}`,
+        isDecisive: false,
+        isHint: true,
+      });
   }
 
-  get all(): LookedUp {
+  get all(): NameLookupResults {
     return { found: [...this.found].sort(), missed: [...this.missed.values()].filter(({ id }) => !this.found.has(id)) };
   }
 }
 
-export function placeOf({ lineOf, source }: Spec, path: EffectsFilePath): string {
+export function placeInFileText({ lineOf, source }: Spec, path: EffectsFilePath): string {
   const line = lineOf?.(pointerOf(path));
   return line === undefined ? pointerInSource(source, pointerOf(path)) : `line ${line} of the file`;
 }
 
 /** Returns each miss once whose name no run has found, the decisive misses first. */
-export function missedIn(runs: readonly LookedUp[]): readonly Miss[] {
+export function namesMissedInAllRuns(runs: readonly NameLookupResults[]): readonly MissedName[] {
   const found = new Set(runs.flatMap((run) => run.found));
   return runs
     .flatMap((run) => run.missed)
@@ -91,10 +96,10 @@ export const isPartOf = (part: string, whole: string): boolean =>
 
 /** Returns the known name that the user has very likely meant, if any. */
 export const meantName = (name: string, known: readonly string[]): string | undefined =>
-  misspeltName(name, known) ?? known.find((each) => isPartOf(name, each) || isPartOf(each, name));
+  intendedNameIfTypo(name, known) ?? known.find((each) => isPartOf(name, each) || isPartOf(each, name));
 
 /** Returns an ending for a message, such as `; the nearest is "order"`, or an empty string. */
-export function nearestOf(name: string, known: readonly string[]): string {
+export function nearestNameSuffix(name: string, known: readonly string[]): string {
   const nearest = meantName(name, known) ?? nearestName(name, known);
   return nearest === undefined ? '' : `; the nearest is "${nearest}"`;
 }

@@ -4,57 +4,69 @@
  */
 import * as z from 'zod';
 import { faultNameSchema } from '../../harness/search/faults.ts';
-import { LENGTH, LONGEST, msOf } from './lengths.ts';
+import { DURATION_PATTERN, LONGEST_DURATION_MS, msOf } from './lengths.ts';
 
-export const matching = (pattern: RegExp, message: string, remedy: string) =>
+export const stringWithPattern = (pattern: RegExp, message: string, remedy: string) =>
   z
     .string()
     .max(4_096)
     .refine((text) => pattern.test(text), { message, params: { remedy } })
     .meta({ pattern: pattern.source });
 
-export const name = matching(/^[A-Za-z][\w-]{0,39}$/, 'This is no name', 'Use a letter, then letters, digits, - or _.');
+export const name = stringWithPattern(
+  /^[A-Za-z][\w-]{0,39}$/,
+  'This is no name',
+  'Use a letter, then letters, digits, - or _.',
+);
 /** The operating system ends a command, a variable and a path at a NUL. */
 export const text = z.string().refine((each) => !each.includes('\0'), {
   message: 'This text has a NUL character',
   params: { remedy: 'Remove it: no program can be given one.' },
 });
 export const command = text.min(1).max(16_384);
-export const variable = matching(/^[A-Za-z_]\w*$/, 'This is no name of a variable', 'Write a name such as API_URL.');
-export const pointer = matching(/^(\/.*)?$/, 'This is no JSON pointer', 'Begin it with a slash, as in "/data".');
-export const call = matching(
+export const variable = stringWithPattern(
+  /^[A-Za-z_]\w*$/,
+  'This is no name of a variable',
+  'Write a name such as API_URL.',
+);
+export const pointer = stringWithPattern(
+  /^(\/.*)?$/,
+  'This is no JSON pointer',
+  'Begin it with a slash, as in "/data".',
+);
+export const call = stringWithPattern(
   /^(GET|HEAD|POST|PUT|PATCH|DELETE) \/\S*$/,
   'This is no route',
   'Write a method and a path, as in "POST /seats/:id/cancel".',
 );
-export const key = matching(
+export const key = stringWithPattern(
   /^(header|body|argument):\S+$/,
   'This does not say where the key is',
   'Write "header:Idempotency-Key", "body:FIELD" or, for a tool, "argument:NAME".',
 );
-export const url = matching(
+export const url = stringWithPattern(
   /^https?:\/\/[^\s/@]+(\/\S*)?$/,
   'This is no URL',
   'Write http://HOST:PORT, without a password.',
 );
 export const headers = z.record(
-  matching(/^[\w!#$%&'*+.^`|~-]+$/, 'This is no name of a header', 'Write a name such as Authorization.'),
+  stringWithPattern(/^[\w!#$%&'*+.^`|~-]+$/, 'This is no name of a header', 'Write a name such as Authorization.'),
   z.string().refine((each) => !/[^\t -~\x80-\xff]/.test(each), {
     message: 'A header cannot carry this text',
     params: { remedy: 'Remove line breaks, and encode what is not Latin-1.' },
   }),
 );
-export const length = matching(
-  LENGTH,
+export const durationStringSchema = stringWithPattern(
+  DURATION_PATTERN,
   'This is no length of time',
   'Write a number and s, m, h or d, as in "2d".',
-).refine((each) => !(msOf(each) > LONGEST), {
+).refine((each) => !(msOf(each) > LONGEST_DURATION_MS), {
   message: 'This is more than 400 days',
   params: { remedy: 'Write "400d" or less.' },
 });
 export const environment = z.record(variable, text);
-export const members = z.record(z.string(), z.unknown());
-export const words = z.array(z.union([z.string(), z.number(), z.boolean(), z.null()]));
+export const jsonObjectSchema = z.record(z.string(), z.unknown());
+export const stateValuesSchema = z.array(z.union([z.string(), z.number(), z.boolean(), z.null()]));
 export const without = z.array(faultNameSchema).optional().describe('The names of faults that are not tried here.');
 
 export const oneOrMore = <Item extends z.ZodType>(item: Item) => z.union([item, z.array(item).min(1)]);
@@ -68,8 +80,8 @@ export const request = {
   call: call.optional().describe('The method and the path, as in `POST /payments`.'),
   tool: z.string().min(1).max(256).optional().describe('The name of an MCP tool, in place of `call`.'),
   body: z.unknown().optional().describe('The body that the harness sends, as JSON.'),
-  with: members.optional().describe('The arguments that the harness gives to the tool.'),
-  form: members.optional().describe('The body that the harness sends as a form, in place of `body`.'),
+  with: jsonObjectSchema.optional().describe('The arguments that the harness gives to the tool.'),
+  form: jsonObjectSchema.optional().describe('The body that the harness sends as a form, in place of `body`.'),
   graphql: z
     .string()
     .min(1)

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { PROVIDER_FAULTS } from '../../harness/search/faults.ts';
-import { call, command, length, pointer } from './parts.ts';
+import { call, command, durationStringSchema, pointer } from './parts.ts';
 
 export const PAYMENT_PRESETS = ['stripe', 'paypal', 'adyen'] as const;
 export const PRESET_NAMES = [...PAYMENT_PRESETS, 'a2a'] as const;
@@ -162,7 +162,7 @@ export const PROVIDER_SERVICE = {
       'A command that starts a server on `{port}` for each schedule. That server responds in place of the mock.',
     ),
   expires: z
-    .strictObject({ key: length, hold: length, page: length })
+    .strictObject({ key: durationStringSchema, hold: durationStringSchema, page: durationStringSchema })
     .partial()
     .optional()
     .describe(

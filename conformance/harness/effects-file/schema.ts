@@ -8,21 +8,21 @@ import { KEY_FORMS, MEANINGS } from './answer-schema.ts';
 import {
   call,
   command,
+  durationStringSchema,
   environment,
   headers,
+  jsonObjectSchema,
   key,
-  length,
-  matching,
-  members,
   name,
   pointer,
   request,
   sql,
+  stateValuesSchema,
+  stringWithPattern,
   text,
   url,
   variable,
   without,
-  words,
 } from './parts.ts';
 import {
   PRESET_NAMES,
@@ -45,7 +45,10 @@ export type PresetName = (typeof PRESET_NAMES)[number];
  *     do: { call: POST /payments, body: { cents: 100, mode: card }, bind: { /body/cents: act.amount, /body/mode: constant } }
  */
 const bind = z
-  .record(z.string(), matching(/^(constant|act(\.[^.]+)+)$/, 'This is no source', 'Write "act.FIELD" or "constant".'))
+  .record(
+    z.string(),
+    stringWithPattern(/^(constant|act(\.[^.]+)+)$/, 'This is no source', 'Write "act.FIELD" or "constant".'),
+  )
   .optional()
   .describe(
     'When the routes are hooks, this says where each literal comes from, by its JSON pointer in the request, such as `/body/amount`.',
@@ -56,7 +59,9 @@ const routeObject = z.strictObject({
   bind,
   ...MEANINGS,
   id: pointer.optional().describe('A JSON pointer to the id in the response. The default is `/id`.'),
-  when: members.optional().describe('Fields that a request must have. They tell apart two effects that share a route.'),
+  when: jsonObjectSchema
+    .optional()
+    .describe('Fields that a request must have. They tell apart two effects that share a route.'),
   status: z
     .int()
     .min(200)
@@ -101,9 +106,9 @@ export const listObject = z.strictObject({
     .optional()
     .describe('For a response in plain text, a string that appears in it once for each effect.'),
   state: pointer.optional().describe("A JSON pointer to an item's state. Without it, every item counts as applied."),
-  held: words.optional().describe('Your words for the state of a hold.'),
-  stands: words.optional().describe('Your words for the state of an applied effect.'),
-  gone: words
+  held: stateValuesSchema.optional().describe('Your words for the state of a hold.'),
+  stands: stateValuesSchema.optional().describe('Your words for the state of an applied effect.'),
+  gone: stateValuesSchema
     .optional()
     .describe('Your words for the state of a reverted effect. Any word that is not listed counts as reverted too.'),
   ...PROVIDER_LIST,
@@ -146,7 +151,7 @@ export const effect = z.strictObject({
     .describe(
       'How to find the effects of an order. For an effect in your own database, this is the only field, with a `run` or `sql`.',
     ),
-  answer: members.optional().describe("Fields that are added to each of the mock's JSON responses."),
+  answer: jsonObjectSchema.optional().describe("Fields that are added to each of the mock's JSON responses."),
   ...PROVIDER_EFFECT,
   unique: z
     .boolean()
@@ -175,7 +180,11 @@ export const effect = z.strictObject({
 
 export const service = z.strictObject({
   env: variable.optional().describe("The environment variable in which the program gets the provider's base URL."),
-  host: matching(/^[A-Za-z\d]([A-Za-z\d.-]*[A-Za-z\d])?$/, 'This is no host name', 'Write the name alone: "pay.test".')
+  host: stringWithPattern(
+    /^[A-Za-z\d]([A-Za-z\d.-]*[A-Za-z\d])?$/,
+    'This is no host name',
+    'Write the name alone: "pay.test".',
+  )
     .optional()
     .describe('The host name under which the program calls the provider.'),
   key: key
@@ -195,7 +204,7 @@ export const service = z.strictObject({
     .optional()
     .describe('The environment variable in which the program gets an executable that serves these tools over stdio.'),
   upstream: url.optional().describe('The URL of a sandbox that responds in place of the mock.'),
-  routes: members
+  routes: jsonObjectSchema
     .optional()
     .describe(
       'Fixed responses for routes without an effect, as in `{ "GET /prices": { "seat": 900 }, "tool search": [] }`.',
@@ -207,7 +216,7 @@ export const server = {
   run: command.optional().describe('The command that starts the server.'),
   port: z
     .union([
-      matching(/^env:[A-Za-z_]\w*$/, 'This is no port', 'Write "env:PORT", or a number without quotes.'),
+      stringWithPattern(/^env:[A-Za-z_]\w*$/, 'This is no port', 'Write "env:PORT", or a number without quotes.'),
       z.int().min(1).max(65_535),
     ])
     .optional()
@@ -246,7 +255,7 @@ export const generalFields = z.strictObject({
   recover: command
     .optional()
     .describe('Your repair job. It runs beside the server and without faults, before each verdict.'),
-  clock: length
+  clock: durationStringSchema
     .optional()
     .describe(
       'How much time passes for the program, which should be more than its longest timeout. The default is "2d".',

@@ -28,7 +28,7 @@ export const isReverting = (verb: Verb | null): boolean => verb === 'abort' || v
 export const isRead = (verb: Verb | null): boolean => verb === 'read' || verb === 'list';
 
 /** The method of a route that is an MCP tool; its path is the tool's name. */
-export const TOOL = 'tool';
+export const MCP_TOOL_METHOD = 'tool';
 
 export const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i;
 
@@ -105,7 +105,7 @@ export type ServerSpec = Pick<
 >;
 
 /** The program under test is a script (`run`), an HTTP server (`serve`) or an MCP server (`mcp`). */
-export type SubjectKind = 'run' | 'serve' | 'mcp';
+export type ProgramKindName = 'run' | 'serve' | 'mcp';
 
 export const hasPort = ({ port, url, run }: ServerSpec = {}): boolean =>
   (port ?? url) !== undefined || run?.includes('{port}') === true;
@@ -142,7 +142,7 @@ export interface InstalledService extends WrittenInstalledService {
 }
 
 /** A file whose `services` are only the mocks. */
-export interface CoreFile extends Omit<EffectsFile, 'services'> {
+export interface FileWithOnlyMocks extends Omit<EffectsFile, 'services'> {
   readonly services?: Readonly<Record<string, Omit<Service, 'name' | 'effects'>>> | undefined;
 }
 
@@ -162,7 +162,7 @@ export function pointerInSource({ origins }: Source, pointer: string): string {
 
 type Completed = 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always' | 'allow';
 
-export interface Spec extends Omit<CoreFile, Completed> {
+export interface Spec extends Omit<FileWithOnlyMocks, Completed> {
   /** The user's own services. The first one gets each request that names no other. */
   readonly ownServices: readonly [OwnService, ...OwnService[]];
   /** The stores and brokers, in the order in which they are started. */
@@ -175,7 +175,7 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly isSelected?: boolean;
   /** The faults that are in `without` only because of `--only`, and not because the file lists them. */
   readonly unselected?: readonly string[];
-  readonly kind: SubjectKind;
+  readonly kind: ProgramKindName;
   /** The ports and sockets of this machine to which the program may connect. */
   readonly allow?: readonly (number | string)[] | undefined;
   /** The allowed ports that get no faults. */
@@ -223,11 +223,11 @@ export function serverAt(name: string | undefined, spec: Spec): ServerSpec {
 }
 
 /** Whether the file names something by which a run could fail. */
-export const hasCheck = ({ effects, books, always, actions }: Spec): boolean =>
+export const hasSomethingToCheck = ({ effects, books, always, actions }: Spec): boolean =>
   effects.length + books.length + always.length > 0 || actions.some(({ atMost }) => atMost !== undefined);
 
 /** The placeholders that the harness fills in itself. A route's `keep`, which names values of its response, cannot use these names. */
-export const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];
+export const BUILT_IN_PLACEHOLDERS = ['order', 'schedule', 'key', 'dir', 'here', 'port'];
 
 /** For `{env.NAME}`: only a variable that the file sets or passes on. */
 export const variableOf = ({ env = {}, passEnv }: Spec, name: string): string | undefined =>
@@ -251,12 +251,16 @@ export const keptNamesOf = (spec: Spec): readonly string[] =>
   flowPartsOf(spec).flatMap(({ routes }) => routes.flatMap(({ keep = {} }) => Object.keys(keep)));
 
 /** Whether the route is a command or SQL, which the harness runs without asking the program. */
-export const isLocal = ({ run, sql }: RouteSpec): boolean => (run ?? sql) !== undefined;
+export const isCommandOrSql = ({ run, sql }: RouteSpec): boolean => (run ?? sql) !== undefined;
 
 export const routeText = ({ method, path }: Pick<RouteSpec, 'method' | 'path'>): string => `${method} ${path}`;
 
 /** Returns the faults that neither the file nor the effect lists under `without`. */
-export const allowed = <Name extends FaultName>(faults: readonly Name[], spec: Spec, effect?: EffectSpec): Name[] =>
+export const faultsNotExcluded = <Name extends FaultName>(
+  faults: readonly Name[],
+  spec: Spec,
+  effect?: EffectSpec,
+): Name[] =>
   faults.filter((fault) => spec.without?.includes(fault) !== true && effect?.without?.includes(fault) !== true);
 
 /** Whether the file asks the effect to withstand this fault, even if `--only` leaves it out of this search. */
@@ -269,12 +273,13 @@ export function routeFrom(
   written: string | ((WrittenRoute | WrittenList) & Pick<RouteSpec, 'at'>),
 ): RouteSpec {
   const route = typeof written === 'string' ? { call: written } : written;
-  const [method = '', path = ''] = route.tool === undefined ? (route.call?.split(' ') ?? []) : [TOOL, route.tool];
+  const [method = '', path = ''] =
+    route.tool === undefined ? (route.call?.split(' ') ?? []) : [MCP_TOOL_METHOD, route.tool];
   return { ...route, verb, method, path };
 }
 
 /** The effects at providers that carry out an effect of the program. A program with one effect needs no `through`. */
-export function providersOf({ through }: EffectSpec, { effects }: Spec): readonly EffectSpec[] {
+export function providerEffectsBehind({ through }: EffectSpec, { effects }: Spec): readonly EffectSpec[] {
   const isAlone = effects.filter(({ at }) => at === undefined).length === 1;
   return effects.filter(({ name, at }) => at !== undefined && (through?.includes(name) ?? isAlone));
 }

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { isObject } from '../../io/values.ts';
 import { action, database, invariant, step } from './flow-schema.ts';
-import { call, command, length, matching, name, pointer, request, sql, text } from './parts.ts';
+import { call, command, durationStringSchema, name, pointer, request, sql, stringWithPattern, text } from './parts.ts';
 import { webhook } from './provider-schema.ts';
 import { bookObject, effect, generalFields, listObject, server, service } from './schema.ts';
 
@@ -24,7 +24,11 @@ export const MAX_REPLICAS = 8;
 
 const MAX_PORT = 65_535;
 const portNumber = z.int().min(1).max(MAX_PORT);
-export const hostName = matching(/^\w[\w.-]{0,252}$/, 'This is no host name', 'Use letters, digits, ., - or _.');
+export const hostName = stringWithPattern(
+  /^\w[\w.-]{0,252}$/,
+  'This is no host name',
+  'Use letters, digits, ., - or _.',
+);
 const aliases = z.array(hostName).optional().describe('Further host names under which the services reach it.');
 
 const ownService = z.strictObject({
@@ -53,7 +57,7 @@ const ownService = z.strictObject({
     .describe('`false` is for a gateway: it is never killed, and its own calls get only the fault `restart`.'),
   headers: server.headers.describe('Headers for every request that the harness sends to it.'),
   expires: z
-    .strictObject({ hold: length })
+    .strictObject({ hold: durationStringSchema })
     .optional()
     .describe(
       '`{ hold: 15m }` says that the service promises to keep a reservation for 15 minutes. Without this field, a reservation must last until its commit or its abort.',
@@ -192,9 +196,9 @@ export type WrittenInstalledService = z.infer<typeof installedService>;
 export type WrittenMock = z.infer<typeof mock>;
 export type WrittenTerm = z.infer<typeof term>;
 
-export const isInstalled = (written: object): written is WrittenInstalledService => 'kind' in written;
-export const isOwn = (written: object): written is WrittenOwnService =>
-  !isInstalled(written) && ('run' in written || 'url' in written);
+export const isStoreOrBroker = (written: object): written is WrittenInstalledService => 'kind' in written;
+export const isOwnService = (written: object): written is WrittenOwnService =>
+  !isStoreOrBroker(written) && ('run' in written || 'url' in written);
 
 /** A mistake is reported against the one sort of service that was meant, so this schema has the right one under each name. */
 export function schemaFor(file: unknown): z.ZodType<EffectsFile> {
@@ -202,15 +206,15 @@ export function schemaFor(file: unknown): z.ZodType<EffectsFile> {
   const hasValidNames = services.every(([each]) => name.safeParse(each).success);
   if (services.length === 0 || !hasValidNames) return effectsFileSchema;
   const sortOf = (written: object) => {
-    if (isInstalled(written)) return installedService;
-    return isOwn(written) || looksOwn(written) ? ownService : mock;
+    if (isStoreOrBroker(written)) return installedService;
+    return isOwnService(written) || hasFieldsOfOwnService(written) ? ownService : mock;
   };
   const shape = Object.fromEntries(services.map(([each, written]) => [each, sortOf(isObject(written) ? written : {})]));
   return effectsFileSchema.extend({ services: z.strictObject(shape) });
 }
 
 /** Whether the service has a field that only the user's own services have. `finality learn` may write such a service without `run`. */
-export const looksOwn = (written: object): boolean =>
+export const hasFieldsOfOwnService = (written: object): boolean =>
   ['cwd', 'ports', 'aliases', 'replicas', 'faults', 'ready'].some((field) => field in written) ||
   ('env' in written && isObject(written.env));
 

@@ -1,5 +1,5 @@
 /** Reads, adds and compares the amounts of money in requests to a provider. An amount stays in the provider's own unit, such as cents or euros. */
-import { asText, fieldOf } from '../../io/values.ts';
+import { asText, valueAtDottedName } from '../../io/values.ts';
 
 /** Both are undefined where a request does not say them, or the file counts no amounts. */
 export interface Money {
@@ -8,7 +8,7 @@ export interface Money {
 }
 
 /** The sum is rounded, because floating-point sums of decimals are inexact: 0.1 + 0.2 must equal 0.3. */
-export const sumOf = (amounts: readonly (number | undefined)[]): number =>
+export const sumOfAmounts = (amounts: readonly (number | undefined)[]): number =>
   Number(amounts.reduce<number>((sum, amount = 0) => sum + amount, 0).toFixed(8));
 
 export const isOtherCurrency = (one: Money, other: Money): boolean =>
@@ -31,6 +31,6 @@ interface MoneyFields {
 }
 
 export const moneyIn = (fields: unknown, { amount, currency }: MoneyFields): Money => ({
-  amount: amount === undefined ? undefined : amountFrom(fieldOf(fields, amount)),
-  currency: currency === undefined ? undefined : asText(fieldOf(fields, currency)),
+  amount: amount === undefined ? undefined : amountFrom(valueAtDottedName(fields, amount)),
+  currency: currency === undefined ? undefined : asText(valueAtDottedName(fields, currency)),
 });

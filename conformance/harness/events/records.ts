@@ -31,7 +31,7 @@ export interface SightedValue {
 }
 
 /** An invariant holds if its query finds nothing. */
-export const isNothing = (value: unknown): boolean =>
+export const isEmptyResult = (value: unknown): boolean =>
   value === null ||
   value === '' ||
   value === 0 ||

@@ -10,21 +10,21 @@ import { dirname, join } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
 import { type Address, remoteHostOf } from '../../io/address.ts';
 import { type CommandFence, OPEN_FENCES } from '../../io/launch/supervision.ts';
-import { attempt, procFile } from '../../io/launch/tree.ts';
+import { readProcFile, undefinedIfThrows } from '../../io/launch/tree.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
 import type { Followers } from '../clock/followers.ts';
 import { MINUTE } from '../effects-file/lengths.ts';
-import { ownScript } from '../process/targets/own-program.ts';
-import { addonOutside } from './javascript/addons.ts';
-import { behindFence, Guard } from './javascript/guard.ts';
+import { scriptOfPackage } from '../process/targets/own-program.ts';
+import { describeUnfencedAddon } from './javascript/addons.ts';
+import { behindFence, FenceGuard } from './javascript/guard.ts';
 import { fenceThisProcess } from './javascript/index.ts';
-import { Journal } from './journal.ts';
+import { FenceJournal } from './journal.ts';
 import { commandOfUnfencedChild, commandWithoutNode, hasRunNode, noteStart, withPreload } from './node-starts.ts';
-import { isOwn, resolved } from './own-files.ts';
+import { belongsToTest, realPathOf } from './own-files.ts';
 import { SYSTEM_SERVERS, serverEntry } from './own-servers.ts';
 
 /** Up to this lead, a clock only shortens a timeout or a retry, and needs no fence. */
-export const UNFENCED_LEAD_MS: number = 10 * MINUTE;
+export const MAX_UNFENCED_LEAD_MS: number = 10 * MINUTE;
 
 /** These tools ask their registry and keep a cache, before they start the program. npm has its command in its name. */
 const PACKAGE_MANAGER = /^(npm|npx|pnpm|yarn|pip3?|uvx?|poetry|cargo|composer)( |$)/;
@@ -43,7 +43,7 @@ export interface FenceSetting {
 let preload: string | undefined;
 
 function preloadScript(): string {
-  preload ??= ownScript('conformance/harness/clock/node/preload.ts', 'node-preload');
+  preload ??= scriptOfPackage('conformance/harness/clock/node/preload.ts', 'node-preload');
   return preload;
 }
 
@@ -54,13 +54,13 @@ function pathOfSupervisor(): string | undefined {
 
 /** `Process` finds this object in `OPEN_FENCES` by its folder, and uses the members of `CommandFence` when it starts a command. */
 export class Fence implements CommandFence {
-  readonly journal: Journal;
+  readonly journal: FenceJournal;
   readonly supervisor: CommandFence['supervisor'];
   private readonly setting: FenceSetting;
   /** Why the supervisor does not run the programs. They must then be Node programs, which fence themselves. */
   private readonly whyNoSupervisor: string | undefined;
   /** Fences the user's functions in this process, once one has run. */
-  private guard: Guard | undefined;
+  private guard: FenceGuard | undefined;
   private whyNoGuard: string | undefined;
   private isRaised = false;
   /** The first way past the fence that `inspect` has found. Once it is set, the clock must not move any further. */
@@ -70,13 +70,13 @@ export class Fence implements CommandFence {
     const { isLifted } = setting;
     this.setting = setting;
     const { clockPath } = this;
-    const folder = resolved(mkdtempSync(join(setting.folder, 'fence-')), true);
-    const journal = new Journal(folder);
+    const folder = realPathOf(mkdtempSync(join(setting.folder, 'fence-')), true);
+    const journal = new FenceJournal(folder);
     this.journal = journal;
     journal.add('harness', String(process.pid));
     for (const own of [setting.folder, '/proc', ...(clockPath === undefined ? [] : [dirname(clockPath)])])
-      journal.add('own', resolved(own, true));
-    for (const each of [tmpdir(), '/tmp', '/var/tmp', '/dev/shm']) journal.add('temporary', resolved(each, true));
+      journal.add('own', realPathOf(own, true));
+    for (const each of [tmpdir(), '/tmp', '/var/tmp', '/dev/shm']) journal.add('temporary', realPathOf(each, true));
     for (const server of SYSTEM_SERVERS) journal.add('server', server);
     const supervisor = clockPath === undefined || isLifted ? undefined : supervisorProgram();
     if (supervisor && 'path' in supervisor) this.supervisor = { path: supervisor.path, options: ['--fence', folder] };
@@ -90,7 +90,7 @@ export class Fence implements CommandFence {
   }
 
   /** Whether a program that has not started yet is sure to be fenced. */
-  get holdsAnyProgram(): boolean {
+  get fencesAnyProgram(): boolean {
     return this.whyNoSupervisor === undefined;
   }
 
@@ -106,7 +106,7 @@ export class Fence implements CommandFence {
     this.found ??=
       reported ??
       this.whyNoGuard ??
-      this.guard?.run(addonOutside) ??
+      this.guard?.run(describeUnfencedAddon) ??
       this.mappedFile ??
       this.otherProgram ??
       this.unfencedChild;
@@ -146,12 +146,12 @@ export class Fence implements CommandFence {
 
   /** Raises the fence if this lead needs it. Returns false if the clock must not lead by so much, and `whyNot` then says why. */
   allowsLead(leadMs: number): boolean {
-    if (leadMs <= UNFENCED_LEAD_MS || this.setting.isLifted) return true;
+    if (leadMs <= MAX_UNFENCED_LEAD_MS || this.setting.isLifted) return true;
     if (this.isRaised) return this.found === undefined;
     /** The flag file is written first, so that no process can map a file between the inspection and the raising of the fence. */
-    writeFileSync(this.journal.flag, '');
+    writeFileSync(this.journal.raisedFlagPath, '');
     this.isRaised = this.inspect() === undefined;
-    if (!this.isRaised) rmSync(this.journal.flag);
+    if (!this.isRaised) rmSync(this.journal.raisedFlagPath);
     return this.isRaised;
   }
 
@@ -160,7 +160,7 @@ export class Fence implements CommandFence {
     if (this.setting.isLifted) return work();
     if (this.guard === undefined) {
       this.whyNoGuard = fenceThisProcess({ findScript: preloadScript, isWholeProcess: false });
-      this.guard = new Guard(this.journal, pathOfSupervisor);
+      this.guard = new FenceGuard(this.journal, pathOfSupervisor);
     }
     return behindFence(this.guard, work);
   }
@@ -209,13 +209,13 @@ export class Fence implements CommandFence {
   private get mappedFile(): string | undefined {
     const { clockPath } = this;
     if (clockPath === undefined) return undefined;
-    const birthOf = (path: string): number | undefined => attempt(() => statSync(path).birthtimeMs);
+    const birthOf = (path: string): number | undefined => undefinedIfThrows(() => statSync(path).birthtimeMs);
     const isOld = (path: string): boolean => (birthOf(path) ?? Infinity) <= (birthOf(this.journal.folder) ?? 0);
     const path = (this.setting.followers?.programIds ?? [])
-      .map((pid) => Buffer.from(procFile(`${pid}/maps`), 'latin1').toString())
-      .filter((maps) => maps.includes(resolved(clockPath, true)))
+      .map((pid) => Buffer.from(readProcFile(`${pid}/maps`), 'latin1').toString())
+      .filter((maps) => maps.includes(realPathOf(clockPath, true)))
       .flatMap((maps) => [...maps.matchAll(SHARED_MAPPING)].map(([, mapped = '']) => mapped))
-      .find((mapped) => !isOwn(this.journal, mapped) && isOld(mapped));
+      .find((mapped) => !belongsToTest(this.journal, mapped) && isOld(mapped));
     return path && `the file ${path}, which the program has mapped into its memory`;
   }
 }

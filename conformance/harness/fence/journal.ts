@@ -17,17 +17,17 @@
  */
 import { appendFileSync, existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempt } from '../../io/launch/tree.ts';
+import { undefinedIfThrows } from '../../io/launch/tree.ts';
 
 type Kind =
   | ('harness' | 'own' | 'temporary' | 'server')
   | ('used' | 'ignored' | 'refused' | 'unfenced')
   | ('started' | 'child' | 'node' | 'real-time');
 
-export class Journal {
+export class FenceJournal {
   readonly folder: string;
   /** The file that exists while the fence is raised. */
-  readonly flag: string;
+  readonly raisedFlagPath: string;
   private readonly path: string;
   private lines = new Set<string>();
   private size = 0;
@@ -35,12 +35,12 @@ export class Journal {
 
   constructor(folder: string) {
     this.folder = folder;
-    this.flag = join(folder, 'raised');
+    this.raisedFlagPath = join(folder, 'raised');
     this.path = join(folder, 'journal');
   }
 
   get isRaised(): boolean {
-    return this.staysRaised || existsSync(this.flag);
+    return this.staysRaised || existsSync(this.raisedFlagPath);
   }
 
   /** From now on, the fence is raised for this process even if the folder is gone. */
@@ -54,7 +54,7 @@ export class Journal {
   }
 
   /** Whether the path, or a folder above it, has a line of this kind. */
-  hasAbove(kind: Kind, path: string): boolean {
+  hasPathOrAncestor(kind: Kind, path: string): boolean {
     return this.all(kind).some((above) => path === above || path.startsWith(`${above}/`));
   }
 
@@ -68,7 +68,7 @@ export class Journal {
     const oneLine = value.replaceAll('\n', '?');
     if (this.has(kind, oneLine)) return;
     this.lines.add(`${kind}\t${oneLine}`);
-    attempt(() => appendFileSync(this.path, `${kind}\t${oneLine}\n`));
+    undefinedIfThrows(() => appendFileSync(this.path, `${kind}\t${oneLine}\n`));
   }
 
   private read(): ReadonlySet<string> {

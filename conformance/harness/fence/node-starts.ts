@@ -3,22 +3,22 @@
  * a program, or moves its clock. That reaches only processes of Node. So each start of a process is noted in the journal, and the script confirms the start in
  * which it finds itself.
  */
-import { asOneProcess, withoutValues } from '../../io/launch/shell.ts';
-import { attempt } from '../../io/launch/tree.ts';
-import type { Journal } from './journal.ts';
+import { withExecIfPossible, withoutValueAssignments } from '../../io/launch/shell.ts';
+import { undefinedIfThrows } from '../../io/launch/tree.ts';
+import type { FenceJournal } from './journal.ts';
 
 /** Two starts of one command may differ in a port, in the values of placeholders, and in the shell's `exec`. */
 const shapeOf = (command: string): string =>
-  withoutValues(command)
+  withoutValueAssignments(command)
     .replace(/^(?:.*& )?exec /s, '')
     .replace(/\d{4,}/g, 'N')
     .replace(/\s+/g, ' ');
 
-export function noteStart(journal: Journal, pid: number | undefined, command: string): void {
+export function noteStart(journal: FenceJournal, pid: number | undefined, command: string): void {
   if (pid !== undefined) journal.add('started', `${pid}\t${shapeOf(command)}`);
 }
 
-function startsIn(journal: Journal): readonly { readonly shape: string; readonly isNode: boolean }[] {
+function startsIn(journal: FenceJournal): readonly { readonly shape: string; readonly isNode: boolean }[] {
   const confirmed = new Set(journal.all('node'));
   return journal.all('started').map((value) => {
     const [pid = '', shape = ''] = value.split('\t');
@@ -26,20 +26,22 @@ function startsIn(journal: Journal): readonly { readonly shape: string; readonly
   });
 }
 
-export const hasRunNode = (journal: Journal, command: string): boolean =>
+export const hasRunNode = (journal: FenceJournal, command: string): boolean =>
   startsIn(journal).some(({ shape, isNode }) => isNode && shape === shapeOf(command));
 
 /** The first command of which no start has become a process of Node. A single start may have been killed before it could confirm itself. */
-export function commandWithoutNode(journal: Journal): string | undefined {
+export function commandWithoutNode(journal: FenceJournal): string | undefined {
   const starts = startsIn(journal);
   const ofNode = new Set(starts.filter(({ isNode }) => isNode).map(({ shape }) => shape));
   return starts.find(({ shape }) => !ofNode.has(shape))?.shape;
 }
 
 /** The command of a child that has started before the fence was raised, is still running, and does not fence itself. */
-export function commandOfUnfencedChild(journal: Journal): string | undefined {
+export function commandOfUnfencedChild(journal: FenceJournal): string | undefined {
   const children = journal.all('child').map((value) => value.split('\t'));
-  return children.find(([pid = '']) => !journal.has('node', pid) && attempt(() => process.kill(Number(pid), 0)))?.[1];
+  return children.find(
+    ([pid = '']) => !journal.has('node', pid) && undefinedIfThrows(() => process.kill(Number(pid), 0)),
+  )?.[1];
 }
 
 /**
@@ -53,7 +55,7 @@ export function withoutShell(words: readonly string[]): {
   const [shell = '', option, script, ...further] = words;
   if (option !== '-c' || script === undefined || !/(^|\/)(ba|da|z)?sh$/.test(shell))
     return { words, command: words.join(' ') };
-  return { words: [shell, option, asOneProcess(script), ...further], command: script };
+  return { words: [shell, option, withExecIfPossible(script), ...further], command: script };
 }
 
 /** Returns the environment in which Node preloads this script. */

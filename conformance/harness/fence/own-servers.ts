@@ -8,10 +8,10 @@ import { fieldsOf } from '../../io/fields.ts';
 import { localServers, socketsOf } from '../../io/launch/sockets.ts';
 import { withDescendants } from '../../io/launch/tree.ts';
 import { processReport } from '../../io/real-process.ts';
-import type { Journal } from './journal.ts';
-import { exists, isOwn, resolved } from './own-files.ts';
+import type { FenceJournal } from './journal.ts';
+import { belongsToTest, exists, realPathOf } from './own-files.ts';
 
-export type Listener = 'nobody' | 'of the test' | 'outside';
+export type AddressOwner = 'nobody' | 'of the test' | 'outside';
 
 /** The ports of DNS, syslog and DNS over TLS, and the sockets of the system's log and of its services that look up names and users. */
 export const SYSTEM_SERVERS: readonly string[] = [
@@ -21,7 +21,7 @@ export const SYSTEM_SERVERS: readonly string[] = [
 ];
 
 /** An abstract name of Linux begins with a zero byte, for which /proc shows an @. */
-const socketPath = (path: string): string => (/^[\0@]/.test(path) ? `@${path.slice(1)}` : resolved(path, true));
+const socketPath = (path: string): string => (/^[\0@]/.test(path) ? `@${path.slice(1)}` : realPathOf(path, true));
 
 const plainHost = (host: string): string => host.replace(/^::ffff:(?=\d+\.)/, '');
 
@@ -41,7 +41,7 @@ function listenersOfThisProcess(): readonly unknown[] {
 }
 
 /** Without /proc, only the servers of this process can be found, and any other address may have one. */
-function localListenerAt(journal: Journal, at: number | string): Listener {
+function localListenerAt(journal: FenceJournal, at: number | string): AddressOwner {
   const servers = localServers();
   if (servers.length === 0) return listenersOfThisProcess().includes(at) ? 'of the test' : 'outside';
   const there = servers.filter((each) => (typeof each.at === 'string' ? socketPath(each.at) : each.at) === at);
@@ -51,10 +51,10 @@ function localListenerAt(journal: Journal, at: number | string): Listener {
   return there.some(({ socket }) => socket !== undefined && sockets.has(socket)) ? 'of the test' : 'outside';
 }
 
-export function listenerAt(journal: Journal, address: Address): Listener {
+export function ownerOfAddress(journal: FenceJournal, address: Address): AddressOwner {
   const entry = serverEntry(address);
   if ('path' in address) {
-    if (isOwn(journal, entry) || journal.hasAbove('server', entry)) return 'of the test';
+    if (belongsToTest(journal, entry) || journal.hasPathOrAncestor('server', entry)) return 'of the test';
     return entry.startsWith('@') || exists(entry) ? localListenerAt(journal, entry) : 'nobody';
   }
   if ([entry, `* ${address.port}`, '* *'].some((each) => journal.has('server', each))) return 'of the test';

@@ -5,28 +5,34 @@
 
 import type { Socket } from 'node:net';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
-import { fieldOf, filled, jsonIn, leavesOf, type Values } from '../../io/values.ts';
+import {
+  leavesOf,
+  type PlaceholderLookup,
+  parseUntrustedJson,
+  valueAtDottedName,
+  withPlaceholdersFilled,
+} from '../../io/values.ts';
 import { keyLifetimeAt } from '../effects-file/lifetimes.ts';
 import { isCreating, isRead, routeText, type Service } from '../effects-file/spec.ts';
-import { type Dialect, PLAIN, replyFromTemplate } from './dialect.ts';
+import { type Dialect, PLAIN_DIALECT, replyFromTemplate } from './dialect.ts';
 import type { Ledger } from './ledger.ts';
-import { protocolReply, responseIn, toolReply, toolResult } from './mcp.ts';
+import { mcpProtocolReply, mcpResponseIn, toolReply, toolResult } from './mcp.ts';
 import { type CallResult, Mock, type MockFault } from './mock.ts';
 import { obstacleTo } from './obstacles.ts';
 import { PRESETS } from './presets/index.ts';
 import {
   httpReply,
-  keyOf,
+  idempotencyKeyIn,
   type MockCall,
   type MockReply,
   type MockRequest,
-  parametersOf,
+  pathParametersOf,
   type RawReply,
   type RawRequest,
 } from './request.ts';
 import type { Resource } from './resource.ts';
 import { SandboxEffects } from './sandbox-effects.ts';
-import { forwarded } from './upstream.ts';
+import { forwardToUpstream } from './upstream.ts';
 
 /** `isReplay` is true if the response is the one that was stored under the request's key. */
 export type BackendResult = CallResult & { readonly isReplay: boolean };
@@ -63,7 +69,7 @@ export class Backend {
     this.service = service;
     this.ledger = ledger;
     this.signal = signal;
-    this.dialect = service.preset === undefined ? PLAIN : PRESETS[service.preset].dialect;
+    this.dialect = service.preset === undefined ? PLAIN_DIALECT : PRESETS[service.preset].dialect;
     this.mock = new Mock(service, ledger, this.dialect);
     this.sandboxEffects = new SandboxEffects(service, ledger, this.dialect);
   }
@@ -94,12 +100,12 @@ export class Backend {
   }
 
   /** The error to report if no try of some request has shown whether it took effect at the upstream. */
-  get doubt(): CouldNotRun | undefined {
-    return this.sandboxEffects.doubt;
+  get unknownOutcomeError(): CouldNotRun | undefined {
+    return this.sandboxEffects.unknownOutcomeError;
   }
 
   keyOf({ request, route }: MockCall): string | null {
-    return isRead(route.verb) ? null : keyOf(this.service.key, request);
+    return isRead(route.verb) ? null : idempotencyKeyIn(this.service.key, request);
   }
 
   /** Forgets the keys whose lifetime is over, and returns them. */
@@ -117,7 +123,7 @@ export class Backend {
   }
 
   /** Whether the request would change something: it is a write, its key is unknown, and the state allows it. */
-  isNew(call: MockCall): boolean {
+  wouldChangeState(call: MockCall): boolean {
     if (isRead(call.route.verb) || this.storedByKey.has(this.keyOf(call) ?? '')) return false;
     return (this.invalid(call) ?? obstacleTo(call, this.ledger, this.dialect)) === undefined;
   }
@@ -136,7 +142,7 @@ export class Backend {
   /** Whether the fault `refused` can be injected at this call. */
   canDecline(call: MockCall): boolean {
     const asksForEffect = isCreating(call.route.verb) || call.route.verb === 'commit';
-    return asksForEffect && this.dialect.mayDecline?.(call) !== false && this.isNew(call);
+    return asksForEffect && this.dialect.mayDecline?.(call) !== false && this.wouldChangeState(call);
   }
 
   /**
@@ -148,11 +154,14 @@ export class Backend {
     const ofPreset = (preset && PRESETS[preset].replies) ?? {};
     for (const route of Object.keys({ ...routes, ...replies, ...ofPreset })) {
       const [method = '', path = ''] = route.split(' ');
-      const parameters = parametersOf({ method, path }, request);
+      const parameters = pathParametersOf({ method, path }, request);
       if (parameters === undefined) continue;
       const values = this.placeholdersFor(request, parameters);
       const reply = () => {
-        const json = route in routes ? filled(routes[route], values) : ofPreset[route]?.(request.fields, request.raw);
+        const json =
+          route in routes
+            ? withPlaceholdersFilled(routes[route], values)
+            : ofPreset[route]?.(request.fields, request.raw);
         return replyFromTemplate(replies[route], { status: 200, json }, values);
       };
       return { route, reply };
@@ -168,8 +177,8 @@ export class Backend {
   /** Responds to an MCP message that calls no tool. A stream that the client opens by GET is not offered. */
   async handleMcpMessage(raw: RawRequest): Promise<RawReply> {
     const { upstream } = this.service;
-    if (upstream === undefined || raw.method === 'GET') return protocolReply(this.service, raw);
-    return forwarded(upstream, raw, this.signal, this.connect);
+    if (upstream === undefined || raw.method === 'GET') return mcpProtocolReply(this.service, raw);
+    return forwardToUpstream(upstream, raw, this.signal, this.connect);
   }
 
   /** Returns the response as it goes on the wire. */
@@ -200,9 +209,10 @@ export class Backend {
   }
 
   /** Returns the values of `{request.FIELD}` and `{EFFECT.balance}` in a fixed reply. */
-  private placeholdersFor({ fields }: MockRequest, parameters: Readonly<Record<string, string>>): Values {
+  private placeholdersFor({ fields }: MockRequest, parameters: Readonly<Record<string, string>>): PlaceholderLookup {
     return (name) => {
-      if (name.startsWith('request.')) return fieldOf({ ...fields, ...parameters }, name.slice('request.'.length));
+      if (name.startsWith('request.'))
+        return valueAtDottedName({ ...fields, ...parameters }, name.slice('request.'.length));
       const effect = this.service.effects.find((each) => each.balance !== undefined && name === `${each.name}.balance`);
       return effect && this.ledger.balance(effect, [fields, parameters]);
     };
@@ -218,7 +228,12 @@ export class Backend {
 
   private async askUpstream(upstream: string, call: MockCall): Promise<CallResult> {
     const reply = await this.forward(upstream, call.request.raw);
-    this.sandboxEffects.requireClarity(call, reply, payloadOf(call), this.effectsWithBook.includes(call.effect.name));
+    this.sandboxEffects.requireKnownOutcome(
+      call,
+      reply,
+      payloadOf(call),
+      this.effectsWithBook.includes(call.effect.name),
+    );
     return { reply, ...this.sandboxEffects.record(call, reply) };
   }
 
@@ -230,9 +245,10 @@ export class Backend {
   }
 
   private async forward(upstream: string, request: RawRequest): Promise<MockReply> {
-    const raw = await forwarded(upstream, request, this.signal, this.connect);
+    const raw = await forwardToUpstream(upstream, request, this.signal, this.connect);
     const text = raw.body.toString();
-    if (this.service.mcp !== true || raw.status !== 200) return { status: raw.status, json: jsonIn(text), text, raw };
-    return { ...toolResult(responseIn(text)), raw };
+    if (this.service.mcp !== true || raw.status !== 200)
+      return { status: raw.status, json: parseUntrustedJson(text), text, raw };
+    return { ...toolResult(mcpResponseIn(text)), raw };
   }
 }

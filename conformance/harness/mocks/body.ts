@@ -5,7 +5,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { bundledLibrary } from '../../io/libraries/bundled.ts';
-import { isObject, jsonIn, withField } from '../../io/values.ts';
+import { isObject, parseUntrustedJson, withField } from '../../io/values.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -14,7 +14,7 @@ export interface Body {
   readonly text: string;
   readonly fields: Fields;
   /** Why the body could not be parsed, as a clause such as "cannot be read as XML". */
-  readonly unread?: string;
+  readonly whyUnparsed?: string;
 }
 
 const MAX_FIELDS = 1_000;
@@ -57,7 +57,7 @@ function xmlBody(text: string): Body {
       fields: JSON.parse(JSON.stringify(parser.parse(text), (_, each) => (each === '' ? undefined : each))),
     };
   } catch {
-    return { text, fields: {}, unread: 'cannot be read as XML' };
+    return { text, fields: {}, whyUnparsed: 'cannot be read as XML' };
   }
 }
 
@@ -77,13 +77,14 @@ export function bodyOf(headers: IncomingHttpHeaders, bytes: Buffer): Body {
   const text = unpacked(bytes, encoding)
     ?.toString()
     .replace(/^\uFEFF/, '');
-  if (text === undefined) return { text: bytes.toString(), fields: {}, unread: `cannot be unpacked as ${encoding}` };
+  if (text === undefined)
+    return { text: bytes.toString(), fields: {}, whyUnparsed: `cannot be unpacked as ${encoding}` };
   if (text === '') return { text, fields: {} };
-  const json = jsonIn(text);
+  const json = parseUntrustedJson(text);
   if (isObject(json)) return { text, fields: json };
   const boundary = /^multipart\/.*boundary="?([^";]+)/i.exec(headers['content-type'] ?? '')?.[1];
   if (boundary !== undefined) return { text, fields: partFields(text, boundary) };
   if (text.trimStart().startsWith('<')) return xmlBody(text);
   if (/^[^\s=&]+=/.test(text)) return { text, fields: formFields(text) };
-  return { text, fields: {}, unread: 'is neither JSON, a form, multipart nor XML' };
+  return { text, fields: {}, whyUnparsed: 'is neither JSON, a form, multipart nor XML' };
 }

@@ -12,17 +12,24 @@
  * real test server, which the user may put in the place of the mock.
  */
 
-import { asText, fieldOf, filled, filledText, pointedAt, type Values } from '../../io/values.ts';
+import {
+  asText,
+  type PlaceholderLookup,
+  textWithPlaceholdersFilled,
+  valueAtDottedName,
+  valueAtJsonPointer,
+  withPlaceholdersFilled,
+} from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
 import type { ProviderFailure } from '../events/events.ts';
 import type { Money } from '../events/money.ts';
 import { moneyIn } from '../events/money.ts';
 import type { Ledger } from './ledger.ts';
 import type { MockCall, MockReply } from './request.ts';
-import { type Resource, wordOf } from './resource.ts';
+import { fileWordOfState, type Resource } from './resource.ts';
 
 /** What we can read about a resource from a sandbox's response. For a missing field, the caller consults the request. */
-export interface Observed extends Money {
+export interface SandboxObservation extends Money {
   /** The resource's state. It is `reverted` after a successful undo, and `created` if nothing has taken effect yet. */
   readonly state?: Resource['state'] | undefined;
   /** The ids of other objects that the sandbox has created for the resource, such as the charge of a payment. */
@@ -64,7 +71,7 @@ export interface Dialect {
   /** Whether the resource reaches that state only after the customer has visited the provider's payment page. */
   awaitsCustomer(call: MockCall): boolean;
   /** Whether a commit of a part of a hold leaves the rest on hold. By default the rest is released. */
-  keepsRest?(call: MockCall): boolean;
+  keepsUncapturedOnHold?(call: MockCall): boolean;
   /** Whether an undo can release this hold, although the service has an abort route for that purpose. */
   isReleasedByUndo?(call: MockCall, resource: Resource): boolean;
   /** Whether the provider is able to decline this creating request or commit. By default it is. */
@@ -82,7 +89,7 @@ export interface Dialect {
   /** Returns the error response for this kind of failure. */
   failure(kind: ProviderFailure, call: MockCall, resource?: Resource): MockReply;
   /** Reads a sandbox's response. This is the reverse of `object`. */
-  readResponse(call: MockCall, reply: MockReply): Observed;
+  readResponse(call: MockCall, reply: MockReply): SandboxObservation;
 }
 
 /** The `status` texts of a response, unless the effects file has its own under `states`. */
@@ -107,32 +114,32 @@ const REQUEST_PREFIX = 'request.';
  * Returns the values for the placeholders in a response template: `{id}`, `{status}`, `{order}` and `{request.FIELD}`.
  * FIELD is looked up in the current request first, and then in the requests that created the resource.
  */
-export function valuesOf(
+export function placeholderValuesOf(
   { id, subject, fields }: Pick<Resource, 'id' | 'subject' | 'fields'>,
   status: string,
   currentCall?: MockCall,
-): Values {
+): PlaceholderLookup {
   const ofResource = { id, status, order: subject };
   return (placeholder) => {
-    if (!placeholder.startsWith(REQUEST_PREFIX)) return fieldOf(ofResource, placeholder);
+    if (!placeholder.startsWith(REQUEST_PREFIX)) return valueAtDottedName(ofResource, placeholder);
     const field = placeholder.slice(REQUEST_PREFIX.length);
-    return fieldOf(currentCall?.request.fields, field) ?? fieldOf(fields, field);
+    return valueAtDottedName(currentCall?.request.fields, field) ?? valueAtDottedName(fields, field);
   };
 }
 
 /** Returns the extra JSON fields that the effects file, under `answer`, adds to every response about a resource. */
 export const extraFieldsOf = ({ effect }: MockCall, resource: Resource, status: string): object =>
-  filled(effect.answer ?? {}, valuesOf(resource, status)) as object;
+  withPlaceholdersFilled(effect.answer ?? {}, placeholderValuesOf(resource, status)) as object;
 
 /** Returns the `status` text of a resource. A substate such as `pending` takes precedence over the state. */
-export function statusOf({ effect: { states: customTexts } }: MockCall, resource: Resource): string {
+export function statusTextOf({ effect: { states: customTexts } }: MockCall, resource: Resource): string {
   // A wait on the payment page is shown like any other wait for the customer. An expiry has no text of its own.
   const substate = resource.substate === 'customer' ? 'action' : resource.substate;
   if (substate !== undefined && substate !== 'expired')
     return customTexts?.[substate] ?? DEFAULT_TEXT_OF_SUBSTATE[substate];
   // The effects file cannot rename `created`.
   if (resource.state === 'created') return DEFAULT_TEXT_OF_STATE.created;
-  return customTexts?.[wordOf(resource.state)] ?? DEFAULT_TEXT_OF_STATE[resource.state];
+  return customTexts?.[fileWordOfState(resource.state)] ?? DEFAULT_TEXT_OF_STATE[resource.state];
 }
 
 const escapeXml = (text: string | undefined): string | undefined =>
@@ -145,7 +152,7 @@ const escapeXml = (text: string | undefined): string | undefined =>
 export function replyFromTemplate(
   written: WrittenReply | number | undefined,
   defaultReply: MockReply,
-  values: Values,
+  values: PlaceholderLookup,
 ): MockReply {
   if (written === undefined) return defaultReply;
   const template = typeof written === 'number' ? ({ status: written } as WrittenReply) : written;
@@ -153,18 +160,18 @@ export function replyFromTemplate(
 
   if (text === undefined) {
     const headers = { 'content-type': type ?? 'application/json' };
-    return { status, headers, json: json === undefined ? defaultReply.json : filled(json, values) };
+    return { status, headers, json: json === undefined ? defaultReply.json : withPlaceholdersFilled(json, values) };
   }
 
   const isXml = text.trimStart().startsWith('<');
   const headers = { 'content-type': type ?? (isXml ? 'application/xml' : 'text/plain') };
-  const xmlValues: Values = (name) => escapeXml(asText(values(name)));
-  return { status, headers, json: undefined, text: filledText(text, isXml ? xmlValues : values) };
+  const xmlValues: PlaceholderLookup = (name) => escapeXml(asText(values(name)));
+  return { status, headers, json: undefined, text: textWithPlaceholdersFilled(text, isXml ? xmlValues : values) };
 }
 
 /** The plain dialect echoes the fields of the requests, and adds an id and a status. */
 function plainObject(call: MockCall, resource: Resource): object {
-  const status = statusOf(call, resource);
+  const status = statusTextOf(call, resource);
   return { ...resource.fields, id: resource.id, status, ...extraFieldsOf(call, resource, status) };
 }
 
@@ -172,13 +179,13 @@ function plainObject(call: MockCall, resource: Resource): object {
  * Reads a resource's state from a sandbox's response. With `states: { at: '/state', stands: 'paid' }` in the effects file,
  * `{ "state": "paid" }` means `applied`, and `{ "state": "queued" }` means `created`. Undefined means that we cannot tell.
  */
-function stateInResponse({ effect }: MockCall, json: unknown): Observed['state'] {
+function stateInResponse({ effect }: MockCall, json: unknown): SandboxObservation['state'] {
   const { at: pointer, ...customTexts } = effect.states ?? {};
-  const text = asText(pointedAt(json, pointer ?? '/status'));
+  const text = asText(valueAtJsonPointer(json, pointer ?? '/status'));
   if (text === undefined) return undefined;
 
   const meaning = Object.entries(customTexts).find(([, customText]) => customText === text)?.[0];
-  const state = (['held', 'applied', 'reverted'] as const).find((each) => wordOf(each) === meaning);
+  const state = (['held', 'applied', 'reverted'] as const).find((each) => fileWordOfState(each) === meaning);
   if (state !== undefined) return state;
   // The other known texts are for `pending`, `action` and `failed`, in which nothing has taken effect.
   if (meaning !== undefined) return 'created';
@@ -187,7 +194,7 @@ function stateInResponse({ effect }: MockCall, json: unknown): Observed['state']
 }
 
 /** The dialect of a service that has no preset. */
-export const PLAIN: Dialect = {
+export const PLAIN_DIALECT: Dialect = {
   acceptsRepeats: true,
   keepsDeclined: false,
   idPrefix: ({ effect }) => effect.name,

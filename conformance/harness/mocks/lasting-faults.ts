@@ -3,16 +3,16 @@
  * - Three faults last for a while: a key stays in use (`key-busy`), a search is behind (`search-lags`), a task stalls (`task-stalls`).
  * - A response may leave its outcome pending. The provider decides after the program's next read, or in `passTime`.
  */
-import { allowed, isCreating, isRead } from '../effects-file/spec.ts';
+import { faultsNotExcluded, isCreating, isRead } from '../effects-file/spec.ts';
 import type { CallEvent, Phase } from '../events/events.ts';
 import type { Backend, BackendResult } from './backend.ts';
-import type { Pages, PagesRun, Undecided } from './pages.ts';
+import type { PaymentPages, PaymentPagesRun, PendingCall } from './pages.ts';
 import { isProviderFault } from './provider-faults.ts';
 import type { MockCall } from './request.ts';
 import type { Resource } from './resource.ts';
 
 /** What `LastingFaults` needs of the test run. */
-export interface LastingFaultsRun extends PagesRun {
+export interface LastingFaultsRun extends PaymentPagesRun {
   /** It is `recover` while the effects file's command of that name runs. */
   readonly phase: Phase | undefined;
   /** Says that a fault lasts for `ms` from now. The program's time limit counts only from then on. */
@@ -50,13 +50,13 @@ const serviceAndKeyOf = ({ to, key }: CallEvent): string => `${to} ${key}`;
 
 export class LastingFaults {
   private readonly run: LastingFaultsRun;
-  private readonly pages: Pages;
+  private readonly pages: PaymentPages;
   private readonly busyKeys = new Map<string, Outage>();
   private readonly unlistedResources = new Map<Resource, Outage>();
   private readonly stalledTasks = new Map<Resource, Outage>();
-  private readonly pending = new Set<Undecided>();
+  private readonly pending = new Set<PendingCall>();
 
-  constructor(run: LastingFaultsRun, pages: Pages) {
+  constructor(run: LastingFaultsRun, pages: PaymentPages) {
     this.run = run;
     this.pages = pages;
   }
@@ -77,7 +77,7 @@ export class LastingFaults {
     this.keepIfUndecided(event, result);
     // The response is built by now, so this read still shows "pending", and the next one shows the outcome.
     if (isRead(call.route.verb)) this.decideAfterRead(call.effect.name);
-    return lagging.some(({ isUnlisted }) => isUnlisted) ? { ...result, caveat: 'stale' } : result;
+    return lagging.some(({ isHiddenFromSearch: isUnlisted }) => isUnlisted) ? { ...result, caveat: 'stale' } : result;
   }
 
   /** Call this when the program has ended or responded. The outages that it has met are over, and what was pending is decided. */
@@ -91,7 +91,7 @@ export class LastingFaults {
   /** Marks the resources of this effect that a search does not show yet. Returns all for which the search has lagged at some time. */
   private markUnlisted(effect: string | null): readonly Resource[] {
     const lagging = [...this.unlistedResources].filter(([resource]) => resource.effect === effect);
-    for (const [resource, outage] of lagging) resource.isUnlisted = outage.countTry();
+    for (const [resource, outage] of lagging) resource.isHiddenFromSearch = outage.countTry();
     return lagging.map(([resource]) => resource);
   }
 
@@ -108,7 +108,7 @@ export class LastingFaults {
     // So the search lags then too, if the file allows that fault.
     const searchLags =
       fault === 'search-lags' ||
-      (fault === 'error-stored' && allowed(['search-lags'], this.run.spec, call.effect).length > 0);
+      (fault === 'error-stored' && faultsNotExcluded(['search-lags'], this.run.spec, call.effect).length > 0);
     if (searchLags && isCreating(call.route.verb)) this.unlistedResources.set(resource, new Outage(this.run));
   }
 
@@ -124,7 +124,7 @@ export class LastingFaults {
   }
 
   /** A `late` event records that an earlier call takes effect now. */
-  private decide(undecided: Undecided): void {
+  private decide(undecided: PendingCall): void {
     this.pending.delete(undecided);
     this.run.record({ type: 'late', call: undecided.event, changes: undecided.decide() });
   }

@@ -10,10 +10,17 @@ import { isDeepStrictEqual } from 'node:util';
 import { wallTime } from '../../io/clock.ts';
 import type { EffectSpec } from '../effects-file/spec.ts';
 import type { EffectChange } from '../events/events.ts';
-import { type Money, sumOf } from '../events/money.ts';
-import { matchesQuery, sameIn, targetAmong, valuesIn } from './matching.ts';
+import { type Money, sumOfAmounts } from '../events/money.ts';
+import { leafValuesIn, matchesQuery, orderFieldOfResource, targetAmong } from './matching.ts';
 import type { MockCall } from './request.ts';
-import { isLive, leftOf, type Refund, type Resource, type ResourceState, wordOf } from './resource.ts';
+import {
+  fileWordOfState,
+  isHeldOrApplied,
+  type Refund,
+  type Resource,
+  type ResourceState,
+  remainingAmountOf,
+} from './resource.ts';
 
 /** A provider without a preset has a webhook for each of these, such as `pay.held`. `done` is applied without a hold. */
 export const PLAIN_EVENT_KINDS = ['held', 'done', 'committed', 'aborted', 'undone', 'failed', 'undo-failed'] as const;
@@ -77,12 +84,12 @@ export class Ledger {
   move(
     resource: Resource,
     to: ResourceState,
-    amount = leftOf(resource) ?? resource.money.amount,
+    amount = remainingAmountOf(resource) ?? resource.money.amount,
   ): readonly EffectChange[] {
     const from = resource.state;
     resource.state = to;
     resource.wasApplied ||= to === 'applied';
-    if (isLive(resource)) {
+    if (isHeldOrApplied(resource)) {
       // `amount` is the new basis, so refunds of an earlier amount must not be deducted from it.
       resource.taken = amount;
       resource.refunds.length = 0;
@@ -99,7 +106,7 @@ export class Ledger {
    * - With the same fields, it is the first capture sent again. The customer has paid 4 twice, so the rest `isDuplicate`: a second effect.
    */
   capture(resource: Resource, call: MockCall, amount: number | undefined, keepsRest: boolean): readonly EffectChange[] {
-    const restAmount = amount === undefined ? 0 : sumOf([leftOf(resource) ?? amount, -amount]);
+    const restAmount = amount === undefined ? 0 : sumOfAmounts([remainingAmountOf(resource) ?? amount, -amount]);
     // This is set before the move, whose change must say whether the resource is a mere rest or a second effect.
     const previousCapture = resource.restOf?.capture;
     resource.isDuplicate = isDeepStrictEqual(previousCapture?.fields, call.fields);
@@ -125,16 +132,16 @@ export class Ledger {
    * Accepts an undo or an abort, by default for all that is left. `remainingAmountOf` deducts the refund at once, but it is no effect until `completeRefund`.
    */
   acceptRefund(resource: Resource, id: string, call: MockCall, money: Money): Refund {
-    const amount = money.amount ?? (isLive(resource) ? leftOf(resource) : resource.taken);
+    const amount = money.amount ?? (isHeldOrApplied(resource) ? remainingAmountOf(resource) : resource.taken);
     const refund: Refund = { id, call, amount, currency: money.currency, state: 'pending' };
     resource.refunds.push(refund);
     return refund;
   }
 
   /** Completes an accepted refund. The resource is reverted, unless a part of its amount is left. */
-  payOut(resource: Resource, refund: Refund): readonly EffectChange[] {
+  completeRefund(resource: Resource, refund: Refund): readonly EffectChange[] {
     const from = resource.state;
-    const isPart = (from === 'held' || from === 'applied') && (leftOf(resource) ?? 0) > 0;
+    const isPart = (from === 'held' || from === 'applied') && (remainingAmountOf(resource) ?? 0) > 0;
     const to = isPart ? from : 'reverted';
     refund.state = 'succeeded';
     resource.state = to;
@@ -145,9 +152,9 @@ export class Ledger {
   }
 
   /** Returns the change for an undo that the provider pays out although there is no resource to undo. */
-  phantom(call: MockCall): readonly EffectChange[] {
+  undoWithoutResource(call: MockCall): readonly EffectChange[] {
     const subject = this.subjectOf(call) ?? '';
-    return [{ effect: call.effect.name, subject, id: this.newId('nothing'), to: wordOf('reverted') }];
+    return [{ effect: call.effect.name, subject, id: this.newId('nothing'), to: fileWordOfState('reverted') }];
   }
 
   /** Returns the resource that a request is about. */
@@ -157,7 +164,9 @@ export class Ledger {
 
   /** Returns the resources that this list can show. A list with `lags` in the effects file may be behind. */
   listable(call: MockCall): readonly Resource[] {
-    return this.of(call).filter(({ isUnlisted }) => isUnlisted !== true || call.route.lags !== true);
+    return this.of(call).filter(
+      ({ isHiddenFromSearch: isUnlisted }) => isUnlisted !== true || call.route.lags !== true,
+    );
   }
 
   /** Returns the resources that this list shows for the fields of its query. */
@@ -167,11 +176,11 @@ export class Ledger {
 
   /** Returns what is left of the effect's `balance`, for the order that one of the fields names. */
   balance(effect: EffectSpec, fields: unknown): number {
-    const values = valuesIn(fields);
+    const values = leafValuesIn(fields);
     const isOfOrder = (resource: Resource) =>
-      effect.same === undefined || values.includes(sameIn(resource.call, resource) ?? '');
-    const drawn = this.of({ effect }).filter((resource) => isLive(resource) && isOfOrder(resource));
-    return sumOf([effect.balance?.start, ...drawn.map((resource) => -(leftOf(resource) ?? 0))]);
+      effect.same === undefined || values.includes(orderFieldOfResource(resource.call, resource) ?? '');
+    const drawn = this.of({ effect }).filter((resource) => isHeldOrApplied(resource) && isOfOrder(resource));
+    return sumOfAmounts([effect.balance?.start, ...drawn.map((resource) => -(remainingAmountOf(resource) ?? 0))]);
   }
 }
 
@@ -194,5 +203,5 @@ function changeOf(resource: Resource, to: Exclude<ResourceState, 'created'>, mon
   const { effect, subject, id } = resource;
   const { amount, currency = resource.money.currency } = money;
   const knownMoney = amount === undefined ? {} : { amount, currency };
-  return { effect, subject, id, to: wordOf(to), ...knownMoney, ...(isRest(resource) && { isRest: true }) };
+  return { effect, subject, id, to: fileWordOfState(to), ...knownMoney, ...(isRest(resource) && { isRest: true }) };
 }

@@ -3,9 +3,9 @@
  * name as its path, and the mock's response becomes the tool's result. `toolResult` goes the other way, and reads the result of a real MCP server.
  */
 
-import { jsonText } from '../../io/exact-json.ts';
-import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../../io/values.ts';
-import { isCreating, type Service, TOOL } from '../effects-file/spec.ts';
+import { stringifyKeepingLongIntegers } from '../../io/exact-json.ts';
+import { asText, isObject, leavesOf, parseUntrustedJson, valueAtDottedName, withField } from '../../io/values.ts';
+import { isCreating, MCP_TOOL_METHOD, type Service } from '../effects-file/spec.ts';
 import { jsonReply, type MockReply, type MockRequest, type RawReply, type RawRequest } from './request.ts';
 
 export const MCP_VERSION = '2025-06-18';
@@ -16,25 +16,25 @@ export const VERSION_KEY = 'io.modelcontextprotocol/protocolVersion';
 /** Converts a `tools/call` message into a request. Returns undefined for any other message. */
 export function toolRequest(raw: RawRequest): MockRequest | undefined {
   const text = raw.body.toString();
-  const message = jsonIn(text);
-  if (fieldOf(message, 'method') !== 'tools/call') return undefined;
-  const fields = fieldOf(message, 'params.arguments');
+  const message = parseUntrustedJson(text);
+  if (valueAtDottedName(message, 'method') !== 'tools/call') return undefined;
+  const fields = valueAtDottedName(message, 'params.arguments');
   return {
     raw,
     text,
-    method: TOOL,
-    path: asText(fieldOf(message, 'params.name')) ?? '',
+    method: MCP_TOOL_METHOD,
+    path: asText(valueAtDottedName(message, 'params.name')) ?? '',
     fields: isObject(fields) ? fields : {},
   };
 }
 
 /** Builds the JSON-RPC response to `raw`. `stateless` has the fields that a result gets only if the request speaks the stateless revision. */
 function responseTo(raw: RawRequest, member: { result?: object; error?: object }, stateless: object = {}): RawReply {
-  const message = jsonIn(raw.body.toString());
-  const meta = fieldOf(message, 'params._meta');
+  const message = parseUntrustedJson(raw.body.toString());
+  const meta = valueAtDottedName(message, 'params._meta');
   const isStateless = member.result !== undefined && isObject(meta) && VERSION_KEY in meta;
   const typed = isStateless ? { result: { resultType: 'complete', ...stateless, ...member.result } } : member;
-  return jsonReply(200, { jsonrpc: '2.0', id: fieldOf(message, 'id'), ...typed });
+  return jsonReply(200, { jsonrpc: '2.0', id: valueAtDottedName(message, 'id'), ...typed });
 }
 
 const UNCACHED = { ttlMs: 0, cacheScope: 'private' };
@@ -42,19 +42,19 @@ const UNCACHED = { ttlMs: 0, cacheScope: 'private' };
 /** A refusal and a rate limit are both results with `isError`, which a caller must tell apart; a 5xx comes from the transport. */
 export function toolReply(raw: RawRequest, { status, text, json = text }: MockReply): RawReply {
   if (status >= 500) return jsonReply(status, json);
-  const content = [{ type: 'text', text: typeof json === 'string' ? json : jsonText(json) }];
+  const content = [{ type: 'text', text: typeof json === 'string' ? json : stringifyKeepingLongIntegers(json) }];
   const structured = isObject(json) && !Array.isArray(json) ? { structuredContent: json } : {};
   return responseTo(raw, { result: { content, ...structured, isError: status >= 400 } });
 }
 
 /** The mock's answer to every message that calls no tool. */
-export function protocolReply(service: Service, raw: RawRequest): RawReply {
+export function mcpProtocolReply(service: Service, raw: RawRequest): RawReply {
   if (raw.method !== 'POST') return jsonReply(405, undefined);
-  const message = jsonIn(raw.body.toString());
-  if (fieldOf(message, 'id') === undefined) return jsonReply(202, undefined);
-  switch (fieldOf(message, 'method')) {
+  const message = parseUntrustedJson(raw.body.toString());
+  if (valueAtDottedName(message, 'id') === undefined) return jsonReply(202, undefined);
+  switch (valueAtDottedName(message, 'method')) {
     case 'initialize': {
-      const protocolVersion = fieldOf(message, 'params.protocolVersion') ?? MCP_VERSION;
+      const protocolVersion = valueAtDottedName(message, 'params.protocolVersion') ?? MCP_VERSION;
       const serverInfo = { name: service.name, version: '1' };
       return responseTo(raw, { result: { protocolVersion, capabilities: { tools: {} }, serverInfo } });
     }
@@ -92,20 +92,24 @@ function toolsOf({ effects, routes, replies, key }: Service): readonly object[] 
         return tool(path, `${verb} ${name}`, fields, isRead);
       }),
     ),
-    ...Object.keys({ ...routes, ...replies }).map((route) => tool(route.slice(`${TOOL} `.length), route, [], true)),
+    ...Object.keys({ ...routes, ...replies }).map((route) =>
+      tool(route.slice(`${MCP_TOOL_METHOD} `.length), route, [], true),
+    ),
   ];
 }
 
 /** The JSON-RPC messages in a body, which is JSON or a stream of events. */
-export function messagesIn(text: string): readonly unknown[] {
+export function mcpMessagesIn(text: string): readonly unknown[] {
   const events = text
     .split(/\r?\n\r?\n/)
     .map((event) => [...event.matchAll(/^data: ?(.*)$/gm)].map(([, data]) => data));
-  return [jsonIn(text), ...events.map((lines) => jsonIn(lines.join('\n')))];
+  return [parseUntrustedJson(text), ...events.map((lines) => parseUntrustedJson(lines.join('\n')))];
 }
 
-export const responseIn = (text: string): unknown =>
-  messagesIn(text).find((message) => (fieldOf(message, 'result') ?? fieldOf(message, 'error')) !== undefined);
+export const mcpResponseIn = (text: string): unknown =>
+  mcpMessagesIn(text).find(
+    (message) => (valueAtDottedName(message, 'result') ?? valueAtDottedName(message, 'error')) !== undefined,
+  );
 
 export interface ToolResult {
   /** The outcome as an HTTP status: 200 for a success, 400 for `isError` and for an invalid call, and 500 for any other error. */
@@ -115,15 +119,21 @@ export interface ToolResult {
 }
 
 export function toolResult(response: unknown): ToolResult {
-  const result = fieldOf(response, 'result');
+  const result = valueAtDottedName(response, 'result');
   if (result === undefined) {
-    const isInvalid = [-32600, -32601, -32602].includes(Number(fieldOf(response, 'error.code')));
-    return { status: isInvalid ? 400 : 500, text: asText(fieldOf(response, 'error.message')) ?? '', json: undefined };
+    const isInvalid = [-32600, -32601, -32602].includes(Number(valueAtDottedName(response, 'error.code')));
+    return {
+      status: isInvalid ? 400 : 500,
+      text: asText(valueAtDottedName(response, 'error.message')) ?? '',
+      json: undefined,
+    };
   }
-  if (fieldOf(result, 'resultType') === 'input_required')
+  if (valueAtDottedName(result, 'resultType') === 'input_required')
     return { status: 400, text: 'the tool asks for input, which the harness cannot give', json: undefined };
-  const content = fieldOf(result, 'content');
-  const text = (Array.isArray(content) ? content : []).map((part) => asText(fieldOf(part, 'text')) ?? '').join('\n');
-  const json = fieldOf(result, 'structuredContent') ?? jsonIn(text);
-  return { status: fieldOf(result, 'isError') === true ? 400 : 200, text, json };
+  const content = valueAtDottedName(result, 'content');
+  const text = (Array.isArray(content) ? content : [])
+    .map((part) => asText(valueAtDottedName(part, 'text')) ?? '')
+    .join('\n');
+  const json = valueAtDottedName(result, 'structuredContent') ?? parseUntrustedJson(text);
+  return { status: valueAtDottedName(result, 'isError') === true ? 400 : 200, text, json };
 }

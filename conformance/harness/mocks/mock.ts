@@ -11,12 +11,12 @@ import { isObject } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
 import { isCreating, isReverting, type Service } from '../effects-file/spec.ts';
 import type { CallEvent, EffectChange, ProviderFailure } from '../events/events.ts';
-import { type Dialect, replyFromTemplate, statusOf, valuesOf } from './dialect.ts';
-import { pageEndOf } from './expiry.ts';
+import { type Dialect, placeholderValuesOf, replyFromTemplate, statusTextOf } from './dialect.ts';
+import { pageExpiryOf } from './expiry.ts';
 import type { Ledger } from './ledger.ts';
 import { namedResource, type Obstacle, obstacleTo } from './obstacles.ts';
 import type { MockCall, MockReply } from './request.ts';
-import { isLive, type Refund, type Resource } from './resource.ts';
+import { isHeldOrApplied, type Refund, type Resource } from './resource.ts';
 
 export interface CallResult extends Pick<CallEvent, 'failure' | 'caveat'> {
   readonly reply: MockReply;
@@ -103,7 +103,7 @@ export class Mock {
     if (!customerNeverActs && !dialect.awaitsCustomer(call)) return this.moveNowOrLater(call, resource, fault, move);
 
     resource.substate = customerNeverActs ? 'action' : 'customer';
-    resource.pageEnd = pageEndOf(this.service, resource);
+    resource.pageExpiresAt = pageExpiryOf(this.service, resource);
     const waiting: CallResult = { ...this.ok(call, resource), caveat: 'undecided' };
     if (customerNeverActs) return waiting;
     // By the time that the customer comes, the page may have been canceled or may have expired.
@@ -113,7 +113,7 @@ export class Mock {
   }
 
   private commit(call: MockCall, resource: Resource, fault: MockFault): CallResult {
-    const keepsRest = this.dialect.keepsRest?.(call) === true;
+    const keepsRest = this.dialect.keepsUncapturedOnHold?.(call) === true;
     const capture = () => this.ledger.capture(resource, call, this.dialect.money(call).amount, keepsRest);
     return this.moveNowOrLater(call, resource, fault, capture);
   }
@@ -123,7 +123,7 @@ export class Mock {
     const refund = this.acceptRefund(call, resource);
     if (fault !== 'refund-fails') {
       resource.substate = undefined;
-      const changes = this.ledger.payOut(resource, refund);
+      const changes = this.ledger.completeRefund(resource, refund);
       return this.ok(call, resource, changes);
     }
     resource.substate = 'pending';
@@ -140,10 +140,12 @@ export class Mock {
   private undoUnchecked(call: MockCall, resource: Resource | undefined): CallResult {
     const { ledger } = this;
     const changes =
-      resource === undefined ? ledger.phantom(call) : ledger.payOut(resource, this.acceptRefund(call, resource));
+      resource === undefined
+        ? ledger.undoWithoutResource(call)
+        : ledger.completeRefund(resource, this.acceptRefund(call, resource));
     const id = ledger.newId('undo');
     const defaultReply = { status: call.route.status ?? 200, json: { ...call.fields, id, status: 'done' } };
-    const values = valuesOf({ id, subject: resource?.subject ?? '', fields: call.fields }, 'done');
+    const values = placeholderValuesOf({ id, subject: resource?.subject ?? '', fields: call.fields }, 'done');
     return { reply: replyFromTemplate(call.route.reply, defaultReply, values), changes, resource };
   }
 
@@ -198,7 +200,7 @@ export class Mock {
   private emitIfFailureIsHidden(call: MockCall, result: CallResult): CallResult {
     const { failure, reply, resource } = result;
     // A response with a `summaryForReport` names its error in the body, as one of JSON-RPC does under the status 200.
-    const looksLikeSuccess = reply.status <= 299 && reply.gist === undefined;
+    const looksLikeSuccess = reply.status <= 299 && reply.summaryForReport === undefined;
     const isHidden = failure !== undefined && looksLikeSuccess && !isCreating(call.route.verb);
     if (!isHidden || resource === undefined) return result;
     this.ledger.emit({ kind: 'rejected', resource, call });
@@ -246,7 +248,7 @@ export class Mock {
       return [name, isObject(old) && isObject(value) && !Array.isArray(value) ? { ...old, ...value } : value];
     });
     resource.fields = { ...resource.fields, ...Object.fromEntries(merged) };
-    if (!isLive(resource)) resource.money = { amount, currency };
+    if (!isHeldOrApplied(resource)) resource.money = { amount, currency };
   }
 
   /** The second refund of `pi_n_1` gets the id `re_n_1_2`. */
@@ -267,9 +269,17 @@ export class Mock {
   private render(template: Template, defaultReply: MockReply, call: MockCall, resource?: Resource): MockReply {
     if (template === undefined) return defaultReply;
     if (resource !== undefined)
-      return replyFromTemplate(template, defaultReply, valuesOf(resource, statusOf(call, resource), call));
+      return replyFromTemplate(
+        template,
+        defaultReply,
+        placeholderValuesOf(resource, statusTextOf(call, resource), call),
+      );
     const { ledger } = this;
     const refused = { id: ledger.newId('declined'), subject: ledger.subjectOf(call) ?? '', fields: call.fields };
-    return replyFromTemplate(template, defaultReply, valuesOf(refused, call.effect.states?.failed ?? 'failed'));
+    return replyFromTemplate(
+      template,
+      defaultReply,
+      placeholderValuesOf(refused, call.effect.states?.failed ?? 'failed'),
+    );
   }
 }

@@ -8,16 +8,16 @@
  * | applied               | repeat        | `wrong_state`                           | proceeds                              |
  * | reverted              | `wrong_state` | repeat, or `wrong_state` after a refund | repeat                                |
  */
-import { fieldOf } from '../../io/values.ts';
+import { valueAtDottedName } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
 import { isCreating, routeOf } from '../effects-file/spec.ts';
 import type { ProviderFailure } from '../events/events.ts';
 import { amountFrom, isOtherCurrency } from '../events/money.ts';
 import type { Dialect } from './dialect.ts';
 import type { Ledger } from './ledger.ts';
-import { sameIn, sameOf } from './matching.ts';
+import { orderFieldOfCall, orderFieldOfResource } from './matching.ts';
 import type { MockCall } from './request.ts';
-import { isLive, leftOf, type Resource, type ResourceState } from './resource.ts';
+import { isHeldOrApplied, type Resource, type ResourceState, remainingAmountOf } from './resource.ts';
 
 export type Obstacle =
   /** The resource is already in the state that the request asks for. The provider may or may not call that an error. */
@@ -44,7 +44,7 @@ export function obstacleTo(call: MockCall, ledger: Ledger, dialect: Dialect): Ob
     return isAlreadyDone(call, resource) ? { kind: 'repeat', resource } : { kind: 'wrong_state', resource };
 
   const money = dialect.money(call);
-  const isTooMuch = (money.amount ?? 0) > (leftOf(resource) ?? Number.POSITIVE_INFINITY);
+  const isTooMuch = (money.amount ?? 0) > (remainingAmountOf(resource) ?? Number.POSITIVE_INFINITY);
   return isTooMuch || isOtherCurrency(money, resource.money) ? { kind: 'wrong_amount', resource } : undefined;
 }
 
@@ -67,7 +67,7 @@ function isAlreadyDone({ route: { verb } }: MockCall, { state, wasApplied }: Res
 export const namedResource = (call: MockCall, ledger: Ledger, dialect: Dialect): Resource | undefined =>
   call.id === undefined ? undefined : dialect.target(call, ledger);
 
-const isLiveOrPending = (resource: Resource): boolean => isLive(resource) || resource.substate === 'pending';
+const isLiveOrPending = (resource: Resource): boolean => isHeldOrApplied(resource) || resource.substate === 'pending';
 
 function obstacleToCreating(call: MockCall, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
   const { effect, route } = call;
@@ -83,7 +83,8 @@ function obstacleToCreating(call: MockCall, ledger: Ledger, dialect: Dialect): O
   if (effect.fenced === true && isFencedOff(call, named, ledger)) return { kind: 'wrong_state' };
 
   // With `unique` in the effects file, the provider refuses a second resource that has the same value in the field `same`.
-  const isDuplicated = (resource: Resource) => isLiveOrPending(resource) && sameIn(call, resource) === sameOf(call);
+  const isDuplicated = (resource: Resource) =>
+    isLiveOrPending(resource) && orderFieldOfResource(call, resource) === orderFieldOfCall(call);
   const existing = effect.unique === true ? ledger.of(call).find(isDuplicated) : undefined;
   if (existing !== undefined) return { kind: 'already_exists', resource: existing, template: route.repeat };
 
@@ -95,7 +96,7 @@ function isFencedOff(call: MockCall, named: Resource | undefined, ledger: Ledger
   const mayBeOfSameOrder = (resource: Resource) =>
     call.effect.same === undefined
       ? resource.subject === '' || resource.subject === (ledger.subjectOf(call) ?? resource.subject)
-      : sameIn(call, resource) === sameOf(call);
+      : orderFieldOfResource(call, resource) === orderFieldOfCall(call);
   const isMeant = (resource: Resource) => (call.id === undefined ? mayBeOfSameOrder(resource) : resource === named);
   return ledger.of(call).some((resource) => resource.state === 'reverted' && isMeant(resource));
 }
@@ -106,6 +107,7 @@ function obstacleOfBalance(call: MockCall, ledger: Ledger, dialect: Dialect): Ob
   if (effect.balance === undefined) return undefined;
   const balance = ledger.balance(effect, fields);
   const { expected } = effect.balance;
-  if (expected !== undefined && amountFrom(fieldOf(fields, expected)) !== balance) return { kind: 'wrong_balance' };
+  if (expected !== undefined && amountFrom(valueAtDottedName(fields, expected)) !== balance)
+    return { kind: 'wrong_balance' };
   return (dialect.money(call).amount ?? 0) > balance ? { kind: 'wrong_amount' } : undefined;
 }

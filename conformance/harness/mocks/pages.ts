@@ -18,17 +18,17 @@
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Spec } from '../effects-file/spec.ts';
 import { type CallEvent, type EffectChange, type Event, NO_REPLY, requestsFor } from '../events/events.ts';
-import { isLive, type Resource } from './resource.ts';
+import { isHeldOrApplied, type Resource } from './resource.ts';
 
 /** A call to a provider that has left its outcome for later. */
-export interface Undecided {
+export interface PendingCall {
   readonly event: CallEvent;
   readonly resource: Resource;
   /** Lets the outcome happen, and returns its effects. */
   readonly decide: () => readonly EffectChange[];
 }
 
-interface Page extends Undecided {
+interface Page extends PendingCall {
   /** The client's requests that may have triggered the page, as far as that could be told when the page was made. */
   readonly triggers: readonly CallEvent[];
   /** If true, the customer waits for `payDelayedPages`. */
@@ -38,7 +38,7 @@ interface Page extends Undecided {
 }
 
 /** What the pages need of the run. */
-export interface PagesRun {
+export interface PaymentPagesRun {
   readonly spec: Spec;
   readonly events: readonly Event[];
   record(event: Event): void;
@@ -55,25 +55,25 @@ function mentions({ shown: body = '' }: CallEvent, { resource }: Page): boolean 
   return textsAfterId.some((text) => !/^\d/.test(text));
 }
 
-export class Pages {
-  private readonly run: PagesRun;
+export class PaymentPages {
+  private readonly run: PaymentPagesRun;
   private readonly pages: Page[] = [];
   /** True while `delayPaymentsOf` runs. */
   private isPuttingOff = false;
   /** Set this to simulate a slow customer: all pages from now on are put off until `payDelayedPages`. */
-  isSlow = false;
+  isCustomerSlow = false;
 
-  constructor(run: PagesRun) {
+  constructor(run: PaymentPagesRun) {
     this.run = run;
   }
 
-  add(page: Undecided): void {
+  add(page: PendingCall): void {
     const triggers = this.likelyTriggersNow(page.event);
-    this.pages.push({ ...page, triggers, isPutOff: this.isPuttingOff || this.isSlow });
+    this.pages.push({ ...page, triggers, isPutOff: this.isPuttingOff || this.isCustomerSlow });
   }
 
   /** Runs the work, and puts off the pages that it makes until `payDelayedPages`. Returns whether it has made any. */
-  async putOff(work: () => Promise<void>): Promise<boolean> {
+  async delayPaymentsOf(work: () => Promise<void>): Promise<boolean> {
     const countBefore = this.pages.length;
     this.isPuttingOff = true;
     try {
@@ -88,8 +88,8 @@ export class Pages {
     this.payWhere((page) => !page.isPutOff && this.hasReachedCustomer(page));
   }
 
-  payLate(): void {
-    this.isSlow = false;
+  payDelayedPages(): void {
+    this.isCustomerSlow = false;
     for (const page of this.pages) page.isPutOff = false;
     this.letCustomersPay();
   }
@@ -128,7 +128,7 @@ export class Pages {
 
   /** The payments that customers have made on a page, and that are not reverted. */
   get paid(): readonly Resource[] {
-    return this.pages.map(({ resource }) => resource).filter(isLive);
+    return this.pages.map(({ resource }) => resource).filter(isHeldOrApplied);
   }
 
   get warnings(): readonly Remark[] {
@@ -137,13 +137,13 @@ export class Pages {
 
   private warningAbout(page: Page): Remark | undefined {
     const { effect } = page.resource;
-    if (this.isOfStep(page) && isLive(page.resource))
+    if (this.isOfStep(page) && isHeldOrApplied(page.resource))
       return remark(
         'path-not-reached',
         `the page for ${effect} is made by a step, so a buyer who never returns is not tried: write that step as an action`,
       );
     const canBePaid = isUnpaid(page) && this.hasReachedCustomer(page);
-    if (!canBePaid || !this.pagesOfSameOrder(page).some(({ resource }) => isLive(resource))) return undefined;
+    if (!canBePaid || !this.pagesOfSameOrder(page).some(({ resource }) => isHeldOrApplied(resource))) return undefined;
     return remark(
       'second-payment-page',
       `a paid order has a second payment page open for ${effect}, on which its buyer can pay again`,
@@ -155,7 +155,9 @@ export class Pages {
   private payWhere(fits: (page: Page) => boolean): void {
     for (const page of this.pages.toReversed()) {
       if (!isUnpaid(page) || !fits(page)) continue;
-      const hasPaid = this.pagesOfSameOrder(page).some(({ resource }) => isLive(resource) || resource.wasApplied);
+      const hasPaid = this.pagesOfSameOrder(page).some(
+        ({ resource }) => isHeldOrApplied(resource) || resource.wasApplied,
+      );
       if (!hasPaid) this.run.record({ type: 'late', call: page.event, changes: page.decide() });
     }
   }

@@ -4,9 +4,9 @@
  * `presets/a2a.ts`. `falls-silent` drops calls before they reach the mock.
  */
 import { type FaultName, PROVIDER_FAULTS, type ProviderFault } from '../../harness/search/faults.ts';
-import { allowed, isCreating, type Service, type Spec } from '../effects-file/spec.ts';
+import { faultsNotExcluded, isCreating, type Service, type Spec } from '../effects-file/spec.ts';
 import type { Backend } from './backend.ts';
-import { returnsAtOnce } from './presets/a2a.ts';
+import { asksForImmediateResponse } from './presets/a2a.ts';
 import { PRESETS } from './presets/index.ts';
 import type { MockCall } from './request.ts';
 
@@ -53,9 +53,9 @@ const RULES: Readonly<Record<ProviderFault, FaultRule>> = {
   // The response asks for an action of the customer, who never acts.
   'needs-action': { fits: makesHoldOrPayment },
   // An agent's task keeps working for a while, and a cancel of that task leaves the effect.
-  'task-stalls': { fits: returnsAtOnce },
+  'task-stalls': { fits: asksForImmediateResponse },
   // After its first response, an agent drops all calls for a while.
-  'falls-silent': { fits: returnsAtOnce },
+  'falls-silent': { fits: asksForImmediateResponse },
   // An agent responds "canceled", and leaves the effect.
   'cancel-leaves': { fits: ({ route }) => route.verb === 'undo' },
   // The response to an undo says "pending", and the undo fails later.
@@ -89,11 +89,11 @@ export function providerFaultsAt(
   // A file that leaves out an ordinary fault also leaves out its harder form, unless the user has selected the faults by name.
   const isOnByDefault = (providerFault: ProviderFault) => {
     const ordinaryFault = RULES[providerFault].harderFormOf ?? providerFault;
-    const isWanted = spec.isSelected === true || allowed([ordinaryFault], spec, call.effect).length > 0;
+    const isWanted = spec.isSelected === true || faultsNotExcluded([ordinaryFault], spec, call.effect).length > 0;
     return defaults.includes(providerFault) && isWanted;
   };
-  return allowed(PROVIDER_FAULTS, spec, call.effect)
+  return faultsNotExcluded(PROVIDER_FAULTS, spec, call.effect)
     .filter((providerFault) => service.has?.includes(providerFault) === true || isOnByDefault(providerFault))
     .filter((providerFault) => service.upstream === undefined || RULES[providerFault].worksWithUpstream === true)
-    .filter((providerFault) => RULES[providerFault].fits(call, backend) && backend.isNew(call));
+    .filter((providerFault) => RULES[providerFault].fits(call, backend) && backend.wouldChangeState(call));
 }

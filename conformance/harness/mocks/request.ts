@@ -4,10 +4,10 @@
  */
 
 import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
-import { decoded } from '../../../model/lenient.ts';
-import { jsonText } from '../../io/exact-json.ts';
-import { asText, fieldOf } from '../../io/values.ts';
-import { type EffectSpec, type RouteSpec, type Service, TOOL } from '../effects-file/spec.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
+import { stringifyKeepingLongIntegers } from '../../io/exact-json.ts';
+import { asText, valueAtDottedName } from '../../io/values.ts';
+import { type EffectSpec, MCP_TOOL_METHOD, type RouteSpec, type Service } from '../effects-file/spec.ts';
 import { type Body, bodyOf, formFields } from './body.ts';
 
 export interface RawRequest {
@@ -39,7 +39,7 @@ export interface MockReply {
   readonly text?: string | undefined;
   readonly headers?: IncomingHttpHeaders;
   /** What the response means, for a report, if its status does not tell: for example, the error of JSON-RPC in a 200. */
-  readonly gist?: string;
+  readonly summaryForReport?: string;
   /** What an upstream sent: it is passed on as it is. */
   readonly raw?: RawReply;
 }
@@ -63,7 +63,11 @@ export function httpRequest(raw: RawRequest): MockRequest {
 
 export function jsonReply(status: number, json: unknown): RawReply {
   const headers = { 'content-type': 'application/json', ...(status === 429 ? { 'retry-after': '1' } : {}) };
-  return { status, headers, body: Buffer.from(status === 204 || json === undefined ? '' : jsonText(json)) };
+  return {
+    status,
+    headers,
+    body: Buffer.from(status === 204 || json === undefined ? '' : stringifyKeepingLongIntegers(json)),
+  };
 }
 
 export function httpReply({ status, json, text, headers, raw }: MockReply): RawReply {
@@ -80,12 +84,12 @@ export function httpReply({ status, json, text, headers, raw }: MockReply): RawR
 const PARAMETER = /((?<=^|\/):\w+|\{\w+\})/g;
 
 /** The parameters of the path, or undefined if the request is not for this route. */
-export function parametersOf(
+export function pathParametersOf(
   route: Pick<RouteSpec, 'method' | 'path'>,
   { method, path }: MockRequest,
 ): Readonly<Record<string, string>> | undefined {
   if (route.method !== method) return undefined;
-  if (method === TOOL) return route.path === path ? {} : undefined;
+  if (method === MCP_TOOL_METHOD) return route.path === path ? {} : undefined;
   const segments = (text: string) => text.replace(/\?.*/s, '').replace(/\/$/, '').split('/');
   const [wanted, given] = [segments(route.path), segments(path)];
   if (wanted.length !== given.length) return undefined;
@@ -93,8 +97,10 @@ export function parametersOf(
   for (const [index, segment] of wanted.entries()) {
     const value = given[index] ?? '';
     const names = segment.match(PARAMETER) ?? [];
-    const parts = segment.split(PARAMETER).map((part, at) => (at % 2 === 1 ? '(.*)' : RegExp.escape(decoded(part))));
-    const found = new RegExp(`^${parts.join('')}$`, 's').exec(decoded(value));
+    const parts = segment
+      .split(PARAMETER)
+      .map((part, at) => (at % 2 === 1 ? '(.*)' : RegExp.escape(decodeUrlPart(part))));
+    const found = new RegExp(`^${parts.join('')}$`, 's').exec(decodeUrlPart(value));
     if (found === null) return undefined;
     for (const [at, name] of names.entries()) parameters.push([name.replace(/\W/g, ''), found[at + 1] ?? '']);
   }
@@ -108,18 +114,18 @@ const CONDITION_BONUS = 100;
  * Of several routes that fit, the one with the lowest rank wins. A condition (`when`) counts most. After that, each parameter adds 1 to
  * the rank, and a segment that has nothing but parameters adds 1 more. So `/pay_:id` wins over `/:id`.
  */
-export function callOf({ effects }: Service, request: MockRequest): MockCall | undefined {
+export function matchToRoute({ effects }: Service, request: MockRequest): MockCall | undefined {
   const fitting = effects.flatMap((effect) =>
     effect.routes.flatMap((route) => {
-      const parameters = parametersOf(route, request);
+      const parameters = pathParametersOf(route, request);
       const fields = { ...request.fields, ...parameters };
       const isMet = Object.entries(route.when ?? {}).every(
-        ([name, is]) => asText(fieldOf(fields, name)) === asText(is),
+        ([name, is]) => asText(valueAtDottedName(fields, name)) === asText(is),
       );
       if (parameters === undefined || !isMet) return [];
       const open = route.path.split(/[/?]/).filter((each) => each !== '' && each.replace(PARAMETER, '') === '');
       const rank = open.length + Object.keys(parameters).length - (route.when === undefined ? 0 : CONDITION_BONUS);
-      const id = route.by === undefined ? parameters.id : (asText(fieldOf(fields, route.by)) ?? '');
+      const id = route.by === undefined ? parameters.id : (asText(valueAtDottedName(fields, route.by)) ?? '');
       return [{ rank, call: { request, effect, route, fields, id } }];
     }),
   );
@@ -130,10 +136,10 @@ export function callOf({ effects }: Service, request: MockRequest): MockCall | u
  * Returns the request's idempotency key, or null. `place` is `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as in the IETF's
  * draft for `Idempotency-Key`.
  */
-export function keyOf(place: string | undefined, { raw, fields }: MockRequest): string | null {
+export function idempotencyKeyIn(place: string | undefined, { raw, fields }: MockRequest): string | null {
   if (place === undefined) return null;
   const name = place.slice(place.indexOf(':') + 1);
-  const key = asText(place.startsWith('header:') ? raw.headers[name.toLowerCase()] : fieldOf(fields, name));
+  const key = asText(place.startsWith('header:') ? raw.headers[name.toLowerCase()] : valueAtDottedName(fields, name));
   return key?.replace(/^"(.*)"$/, '$1') || null;
 }
 
@@ -144,7 +150,7 @@ export function send(response: ServerResponse, { status, headers, body }: RawRep
 }
 
 /** Sends the head and half of the body, and then closes the connection. */
-export function cut(response: ServerResponse, { status, headers, body }: RawReply): void {
+export function sendHalfAndClose(response: ServerResponse, { status, headers, body }: RawReply): void {
   if (body.length === 0) return void response.destroy();
   response.writeHead(status, { ...headers, 'content-length': body.length });
   response.write(body.subarray(0, body.length >> 1), () => response.socket?.end());

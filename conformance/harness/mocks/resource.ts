@@ -4,7 +4,7 @@
  *     created --prepare--> held --commit--> applied --undo--> reverted     (shortcuts: `do` to applied, `abort` to reverted)
  */
 import type { EffectState } from '../events/events.ts';
-import { type Money, sumOf } from '../events/money.ts';
+import { type Money, sumOfAmounts } from '../events/money.ts';
 import type { MockCall } from './request.ts';
 
 /** A `created` resource has an id, but has had no effect yet. */
@@ -44,7 +44,7 @@ export interface Resource {
   /** When it was created, in seconds since 1970. */
   readonly created: number;
   /** When its payment page closes, in seconds since 1970. */
-  pageEnd?: number;
+  pageExpiresAt?: number;
   /** Only at an agent: the task that has made it. `looks` counts how often the program has polled the task. */
   task?: { state: 'working' | 'completed' | 'canceled'; looks: number; isStalled: boolean };
   /** The amount that the program has asked for. */
@@ -55,7 +55,7 @@ export interface Resource {
   /** The ids of other objects that a sandbox has made for it, such as its charge. */
   readonly aliases: string[];
   /** True while a search that lags does not show it. */
-  isUnlisted?: boolean;
+  isHiddenFromSearch?: boolean;
 
   // If a capture takes 6 of a hold of 9, some providers keep 3 on hold. That *rest* is a resource of its own.
   /** The rest that a partial capture of this resource has left. */
@@ -69,18 +69,18 @@ export interface Resource {
 const WORD_OF_STATE = { held: 'held', applied: 'stands', reverted: 'gone' } as const;
 
 /** Translates a state into the word that effects files and recorded events have for it. */
-export const wordOf = (state: Exclude<ResourceState, 'created'>): EffectState => WORD_OF_STATE[state];
+export const fileWordOfState = (state: Exclude<ResourceState, 'created'>): EffectState => WORD_OF_STATE[state];
 
-export const isLive = ({ state }: Resource): boolean => state === 'held' || state === 'applied';
+export const isHeldOrApplied = ({ state }: Resource): boolean => state === 'held' || state === 'applied';
 
 /** Returns the sum of the refunds, including those that are still pending. */
-export const refundedOf = ({ refunds }: Resource): number =>
-  sumOf(refunds.filter(({ state }) => state !== 'failed').map(({ amount }) => amount));
+export const refundedAmountOf = ({ refunds }: Resource): number =>
+  sumOfAmounts(refunds.filter(({ state }) => state !== 'failed').map(({ amount }) => amount));
 
 /** Returns what can still be captured or refunded, or undefined if the amount is not known. */
-export const leftOf = (resource: Resource): number | undefined =>
-  resource.taken === undefined ? undefined : sumOf([resource.taken, -refundedOf(resource)]);
+export const remainingAmountOf = (resource: Resource): number | undefined =>
+  resource.taken === undefined ? undefined : sumOfAmounts([resource.taken, -refundedAmountOf(resource)]);
 
 /** Returns the id of another object of the same payment: `ch_n_1` for `pi_n_1` and the prefix `ch`. An id from a sandbox comes first. */
-export const aliasOf = ({ id, aliases }: Resource, prefix: string): string =>
+export const relatedObjectIdOf = ({ id, aliases }: Resource, prefix: string): string =>
   [id, ...aliases].find((each) => each.startsWith(`${prefix}_`)) ?? id.replace(/^[a-z]+/, prefix);

@@ -3,7 +3,7 @@
  * responses what has happened, and updates the ledger to match. An id that the ledger knows means that the sandbox has deduplicated.
  */
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import { asText, pointedAt } from '../../io/values.ts';
+import { asText, valueAtJsonPointer } from '../../io/values.ts';
 import { isCreating, isRead, isReverting, routeText, type Service } from '../effects-file/spec.ts';
 import type { Money } from '../events/money.ts';
 import type { Dialect } from './dialect.ts';
@@ -37,7 +37,7 @@ export class SandboxEffects {
   }
 
   /** The error to report if some write has got a 5xx, and no try of the same request has succeeded. */
-  get doubt(): CouldNotRun | undefined {
+  get unknownOutcomeError(): CouldNotRun | undefined {
     return [...this.unclearRequests.values()].find((each) => each !== 'cleared');
   }
 
@@ -45,7 +45,7 @@ export class SandboxEffects {
    * A 5xx does not say whether a write took effect, so this method throws. If the effect `hasBook`, the program's own records would
    * show a second effect, and it is enough that another try with the same `payload` succeeds.
    */
-  requireClarity({ route }: MockCall, { status }: MockReply, payload: string, hasBook: boolean): void {
+  requireKnownOutcome({ route }: MockCall, { status }: MockReply, payload: string, hasBook: boolean): void {
     if (status < 300) this.unclearRequests.set(payload, 'cleared');
     if (status < 500 || isRead(route.verb)) return;
     const ifOwn =
@@ -69,7 +69,7 @@ export class SandboxEffects {
     const requested = dialect.money(call);
     const money = { amount: observed.amount ?? requested.amount, currency: observed.currency ?? requested.currency };
     const resource = isCreating(verb) ? this.findOrAdd(call, id) : dialect.target(call, ledger);
-    if (resource === undefined) return { changes: unchecked === true ? ledger.phantom(call) : [] };
+    if (resource === undefined) return { changes: unchecked === true ? ledger.undoWithoutResource(call) : [] };
 
     resource.aliases.push(...(observed.aliases ?? []));
     if (resource.state === 'created') {
@@ -93,7 +93,7 @@ export class SandboxEffects {
     const repeatsFullReversal = resource.state === 'reverted' && (unchecked !== true || isKnownId);
     if (isKnownRefund || repeatsFullReversal) return { resource, changes: [] };
     const refund = this.ledger.acceptRefund(resource, id ?? '', call, money);
-    return { resource, changes: this.ledger.payOut(resource, refund) };
+    return { resource, changes: this.ledger.completeRefund(resource, refund) };
   }
 
   /** Records a creating request, a commit or a read. A write whose response names no state is taken to have done what it asks for. */
@@ -133,5 +133,5 @@ export class SandboxEffects {
 
 function idIn({ route }: MockCall, { json, text = '' }: MockReply): string | undefined {
   if (route.idPattern !== undefined) return new RegExp(route.idPattern).exec(text)?.[1];
-  return asText(pointedAt(json, route.id ?? '/id'));
+  return asText(valueAtJsonPointer(json, route.id ?? '/id'));
 }

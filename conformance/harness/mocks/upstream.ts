@@ -25,7 +25,7 @@ async function replyIn(response: IncomingMessage): Promise<RawReply> {
   return { status: response.statusCode ?? 0, headers: forwardable(response.headers), body: Buffer.concat(parts) };
 }
 
-export async function forwarded(
+export async function forwardToUpstream(
   upstream: string,
   raw: RawRequest,
   signal: AbortSignal,

@@ -6,7 +6,7 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { Loss } from '../../io/power/losses.ts';
-import type { Commitment, Cut, PowerLoss, PowerSupply, ReplayControl } from './supply.ts';
+import type { Commitment, PowerCut, PowerLossSetup, PowerSupply, ReplayControl } from './supply.ts';
 
 /** Each suspect costs one more run of the case. */
 const MAX_SUSPECTS = 4;
@@ -16,32 +16,32 @@ const SCRATCH = /(-shm|\.(log|out|pid|lock|tmp|new))$/;
 /** With this control, each kill of a replay ends only the processes, and nothing is lost. */
 const NO_LOSS: ReplayControl = {};
 
-export interface Suspect {
+export interface SuspectedLoss {
   readonly loss: Loss;
-  readonly cut: Cut;
+  readonly cut: PowerCut;
 }
 
 /** Returns the target's last commitment before the cut, if the lost data was already unsynced then. `loss.since` is when it became unsynced. */
-const commitmentAfter = ({ loss, cut: { lastCommitment } }: Suspect): Commitment | undefined =>
+const commitmentAfter = ({ loss, cut: { lastCommitment } }: SuspectedLoss): Commitment | undefined =>
   lastCommitment !== undefined && lastCommitment.at >= loss.since ? lastCommitment : undefined;
 
 /** Returns one suspect for each path, the likeliest first. */
-function suspectsIn(cuts: readonly Cut[], culprits: ReadonlySet<string>): readonly Suspect[] {
-  const isKnownCulprit = ({ loss }: Suspect) => culprits.has(loss.path);
-  const isNoScratchFile = ({ loss }: Suspect) => !SCRATCH.test(loss.path);
-  const wasReliedOn = (suspect: Suspect) => commitmentAfter(suspect) !== undefined;
+function suspectsIn(cuts: readonly PowerCut[], culprits: ReadonlySet<string>): readonly SuspectedLoss[] {
+  const isKnownCulprit = ({ loss }: SuspectedLoss) => culprits.has(loss.path);
+  const isNoScratchFile = ({ loss }: SuspectedLoss) => !SCRATCH.test(loss.path);
+  const wasReliedOn = (suspect: SuspectedLoss) => commitmentAfter(suspect) !== undefined;
   /** A file's bytes must be synced before its name. */
-  const isLossOfBytes = ({ loss }: Suspect) => loss.what === 'bytes';
+  const isLossOfBytes = ({ loss }: SuspectedLoss) => loss.what === 'bytes';
   /** Of two suspects, the likelier one is that which alone meets the earliest of these criteria. */
   const criteria = [isKnownCulprit, isNoScratchFile, wasReliedOn, isLossOfBytes];
-  const likelierFirst = (a: Suspect, b: Suspect): number =>
+  const likelierFirst = (a: SuspectedLoss, b: SuspectedLoss): number =>
     criteria.map((meets) => Number(meets(b)) - Number(meets(a))).find((order) => order !== 0) ?? 0;
   const all = cuts.flatMap((cut) => cut.losses.map((loss) => ({ loss, cut }))).sort(likelierFirst);
   return all.filter(({ loss }, index) => all.findIndex((each) => each.loss.path === loss.path) === index);
 }
 
 /** The reason of a failure that this loss has caused. */
-export function reasonOf({ loss, cut }: Suspect): Reason {
+export function reasonOfLoss({ loss, cut }: SuspectedLoss): Reason {
   const { path: file, what, unsyncedBytes: bytes, lostBytes, isSqlite } = loss;
   const commitment = commitmentAfter({ loss, cut });
   const when = commitment?.text ?? 'the power was cut';
@@ -55,11 +55,11 @@ export function reasonOf({ loss, cut }: Suspect): Reason {
 }
 
 /** Finds the loss without which the case passes, or else takes the likeliest. Undefined if nothing was lost. */
-export async function culpritIn(
-  cuts: readonly Cut[],
-  { culprits }: Pick<PowerLoss, 'culprits'>,
+export async function findLossThatCausedFailure(
+  cuts: readonly PowerCut[],
+  { culprits }: Pick<PowerLossSetup, 'culprits'>,
   passesWith: (control: ReplayControl) => Promise<boolean>,
-): Promise<Suspect | undefined> {
+): Promise<SuspectedLoss | undefined> {
   const [likeliest, ...others] = suspectsIn(cuts, culprits);
   if (likeliest === undefined || others.length === 0 || culprits.has(likeliest.loss.path)) return likeliest;
   for (const suspect of [likeliest, ...others].slice(0, MAX_SUSPECTS))
@@ -83,7 +83,10 @@ const withoutVerdict = (result: CaseResult, why: string): CaseResult => ({
 });
 
 /** A case in which nothing could be rolled back has not passed. */
-export const unlessInDoubt = (result: CaseResult, { doubt, cuts }: PowerSupply): CaseResult =>
+export const withoutPassIfNotRolledBack = (
+  result: CaseResult,
+  { whyNotRolledBack: doubt, cuts }: PowerSupply,
+): CaseResult =>
   doubt !== undefined && cuts.length > 0 && result.verdict.verdict === 'passed'
     ? withoutVerdict(result, `nothing was rolled back: ${doubt}`)
     : result;
@@ -107,7 +110,7 @@ const hasPassed = ({ verdict }: CaseResult): boolean => verdict.verdict === 'pas
 async function excuseIfNeedsAsyncIo(failure: CaseResult, supply: PowerSupply, replay: Replay): Promise<CaseResult> {
   /** Without the supervisor no thread can be held at a sync, so the replay would not be the same case. */
   const canReplayUnsupervised = supply.cuts.every(({ isAtSync }) => !isAtSync);
-  return supply.wasRefusedQueues && canReplayUnsupervised && hasPassed(await replay('unsupervised'))
+  return supply.wasRefusedAsyncIo && canReplayUnsupervised && hasPassed(await replay('unsupervised'))
     ? withoutVerdict(failure, 'the target fails without io_uring or Linux AIO, which --power-loss must refuse')
     : failure;
 }
@@ -122,7 +125,7 @@ async function excuseIfNeedsAsyncIo(failure: CaseResult, supply: PowerSupply, re
 export async function explainPowerFailure(
   failure: CaseResult,
   supply: PowerSupply,
-  powerLoss: PowerLoss,
+  powerLoss: PowerLossSetup,
   replay: Replay,
 ): Promise<CaseResult> {
   const [likeliest] = suspectsIn(supply.cuts, powerLoss.culprits);
@@ -131,6 +134,8 @@ export async function explainPowerFailure(
   if (withoutLoss === 'failed') return excuseIfNeedsAsyncIo(failure, supply, replay);
   /** The case's own reasons assume that nothing was lost, so alone they would mislead. */
   if (withoutLoss !== 'passed') return withReason(failure, reason('power/unconfirmed', { file: likeliest.loss.path }));
-  const culprit = await culpritIn(supply.cuts, powerLoss, async (control) => hasPassed(await replay(control)));
-  return withReason(failure, reasonOf(culprit ?? likeliest));
+  const culprit = await findLossThatCausedFailure(supply.cuts, powerLoss, async (control) =>
+    hasPassed(await replay(control)),
+  );
+  return withReason(failure, reasonOfLoss(culprit ?? likeliest));
 }

@@ -7,9 +7,9 @@ import * as z from 'zod';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { DiskUse } from '../../io/power/disk.ts';
 
-export const MISSING_SYNC = 'what a missing fsync loses at a power cut';
+export const MISSING_SYNC_TEXT = 'what a missing fsync loses at a power cut';
 /** A line for a role's list of what was not tested. A run that has tried to cut the power replaces it by `PowerCoverage.limitations`. */
-export const WITHOUT_POWER_LOSS: string = `${MISSING_SYNC}: run a command with --power-loss`;
+export const POWER_LOSS_NOT_TESTED_TEXT: string = `${MISSING_SYNC_TEXT}: run a command with --power-loss`;
 
 const SAME_BOOT =
   'a new boot_id after a cut, since this system allows no mount namespace: a store that asks for it, as LMDB does, may fail wrongly';
@@ -100,14 +100,14 @@ export class PowerCoverage {
   }
 
   /** Returns what was noted since the last call, for the run's journal. `restoreTotals` reads it back when a run is resumed, or when shards are merged. */
-  takeNews(): Totals {
+  takeUnsavedTotals(): Totals {
     const { unsaved } = this;
     this.unsaved = NOTHING;
     return unsaved;
   }
 
   /** Adds totals from the journal. Returns false if the value is not from `takeUnsavedTotals`. */
-  recall(value: unknown): boolean {
+  restoreTotals(value: unknown): boolean {
     const read = totalsSchema.safeParse(value);
     if (read.success) this.totals = sum(this.totals, read.data);
     return read.success;
@@ -142,7 +142,7 @@ export class PowerCoverage {
   /** The lines that say what the power cuts of this run do not cover. They replace `POWER_LOSS_NOT_TESTED_TEXT`. */
   get limitations(): readonly string[] {
     const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames, keptBootId } = this.totals;
-    if (this.whyUntested !== null) return [`${MISSING_SYNC}: --power-loss has tested nothing`];
+    if (this.whyUntested !== null) return [`${MISSING_SYNC_TEXT}: --power-loss has tested nothing`];
     const elsewhere = fewOf(syncedOutside, writtenOutside);
     const outside = elsewhere.length === 0 ? '' : `, such as ${elsewhere.join(', ')}`;
     const implied = `a file system that loses a new name unless its folder is synced: ${impliedNames.join(', ')} had no such sync`;

@@ -19,7 +19,10 @@ export const isPowerFault = (name: string): boolean => Object.hasOwn(POWER_FAULT
  * Returns the name of the fault point for a sync, and the faults that are possible there. The name leaves out the file, because temporary files have other
  * names in each run.
  */
-export function offerAt({ isWrite, isFolder }: SyncPoint): readonly [place: string, faults: readonly SyncFaultName[]] {
+export function faultPointOfSync({
+  isWrite,
+  isFolder,
+}: SyncPoint): readonly [place: string, faults: readonly SyncFaultName[]] {
   if (isWrite) return ['a synchronous write', SYNC_FAULT_NAMES.filter((name) => SYNC_FAULTS[name].side === 'before')];
   return [isFolder ? 'the sync of a folder' : 'the sync of a file', SYNC_FAULT_NAMES];
 }

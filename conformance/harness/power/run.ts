@@ -7,8 +7,8 @@ import { NotJudged } from '../../io/could-not-run.ts';
 import { Disk } from '../../io/power/disk.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
 import type { TargetBase } from '../process/targets/target.ts';
-import { MISSING_SYNC, type PowerCoverage } from './coverage.ts';
-import type { PowerLoss } from './supply.ts';
+import { MISSING_SYNC_TEXT, type PowerCoverage } from './coverage.ts';
+import type { PowerLossSetup } from './supply.ts';
 
 /** Why this target's power cannot be cut on any machine, or null if it can. */
 function whyNotFor({ cannotCrash, server, runsInHarness }: TargetBase): string | null {
@@ -35,20 +35,20 @@ interface WhyNot {
 }
 
 /** Returns the warning that the power was not cut. A developer's machine may lack what CI has, so outside CI it is only a line under "Not tested". */
-export function powerNotCut(why: string): Remark {
-  const warning = remark('power-not-cut', `${MISSING_SYNC}, since the supervisor cannot run: ${why}`);
+export function powerNotCutRemark(why: string): Remark {
+  const warning = remark('power-not-cut', `${MISSING_SYNC_TEXT}, since the supervisor cannot run: ${why}`);
   const isInCi = !['', '0', 'false'].includes(process.env.CI ?? '');
   return isInCi ? { ...warning, text: `the suite could not test ${warning.text}` } : { ...warning, kind: 'not tested' };
 }
 
-function supervisedPower(whyNot: string | null, coverage: PowerCoverage): PowerLoss | WhyNot {
+function supervisedPower(whyNot: string | null, coverage: PowerCoverage): PowerLossSetup | WhyNot {
   const supervisor = whyNot === null ? supervisorProgram() : { whyNot };
   if ('whyNot' in supervisor) return { ...supervisor, isOfMachine: whyNot === null };
   return { program: supervisor.path, coverage, culprits: new Set() };
 }
 
 /** For `--power-loss`. Returns undefined if the power cannot be cut. The coverage then says why, and the suite runs with plain kills. */
-export function powerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLoss | undefined {
+export function powerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLossSetup | undefined {
   const powerLoss = supervisedPower(whyNotFor(target), coverage);
   if (!('whyNot' in powerLoss)) return powerLoss;
   coverage.noteWhyNot(`--power-loss cannot run: ${powerLoss.whyNot}`);
@@ -58,7 +58,7 @@ export function powerLossFor(target: TargetBase, coverage: PowerCoverage): Power
 const OF_SERVER = 'a server that outlives its cases must be supervised from its start: run with --power-loss';
 
 /** Like `powerLossFor`, for the one case that cuts the power even without `--power-loss`. */
-export function defaultPowerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLoss | WhyNot {
+export function defaultPowerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLossSetup | WhyNot {
   const powerLoss = supervisedPower(whyNotFor(target) ?? (target.server === undefined ? null : OF_SERVER), coverage);
   return 'whyNot' in powerLoss ? powerLoss : { ...powerLoss, isDefault: true };
 }

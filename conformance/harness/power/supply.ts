@@ -14,10 +14,10 @@ import type { Loss } from '../../io/power/losses.ts';
 import { SYNC_FAULTS, type SyncFault } from '../search/faults.ts';
 import type { Injector } from '../search/injector.ts';
 import type { PowerCoverage } from './coverage.ts';
-import { KILL_FAULTS, offerAt } from './faults.ts';
+import { faultPointOfSync, KILL_FAULTS } from './faults.ts';
 
 /** What all trials of a run share. */
-export interface PowerLoss {
+export interface PowerLossSetup {
   /** The path of the supervisor. */
   readonly program: string;
   readonly coverage: PowerCoverage;
@@ -41,7 +41,7 @@ export interface Commitment {
   readonly at: number;
 }
 
-export interface Cut {
+export interface PowerCut {
   readonly losses: readonly Loss[];
   readonly isTorn: boolean;
   /** True if the cut came while a sync was under way. */
@@ -65,10 +65,10 @@ interface CutPlan {
 const namesOf = <Name extends string>(faults: Readonly<Record<Name, unknown>>) => Object.keys(faults) as Name[];
 
 export class PowerSupply {
-  readonly cuts: Cut[] = [];
+  readonly cuts: PowerCut[] = [];
   /** The trial sets this. It is asked at each sync, and returns undefined while the target must not be killed. */
   interruption: () => Interrupt | undefined = () => undefined;
-  private readonly powerLoss: PowerLoss;
+  private readonly powerLoss: PowerLossSetup;
   private readonly injector: Injector<string> | undefined;
   private readonly control: ReplayControl | undefined;
   private readonly disks = new Set<Disk>();
@@ -78,7 +78,7 @@ export class PowerSupply {
   private lastCommitment: Commitment | undefined;
 
   /** Without an injector no sync is a fault point, and a kill loses all that was not synced. Only a replay has a `control`. */
-  constructor(powerLoss: PowerLoss, injector?: Injector<string>, control?: ReplayControl) {
+  constructor(powerLoss: PowerLossSetup, injector?: Injector<string>, control?: ReplayControl) {
     this.powerLoss = powerLoss;
     this.injector = injector;
     this.control = control;
@@ -89,12 +89,12 @@ export class PowerSupply {
   }
 
   /** Why a cut could not roll the folder back. Undefined if every cut could. */
-  get doubt(): string | undefined {
+  get whyNotRolledBack(): string | undefined {
     return [...this.disks].find(({ use }) => use.doubt !== undefined)?.use.doubt;
   }
 
   /** True if the target has asked for io_uring or Linux AIO, which the supervisor refuses. */
-  get wasRefusedQueues(): boolean {
+  get wasRefusedAsyncIo(): boolean {
     return [...this.disks].some(({ use }) => use.wasRefusedQueues);
   }
 
@@ -107,17 +107,17 @@ export class PowerSupply {
   }
 
   /** What the folder holds now was set up long before the trial, and is durable. It may be that of a server. */
-  settle(folder: string): void {
+  markDurable(folder: string): void {
     this.adoptDisk(folder)?.syncAll();
   }
 
   /** Kills the target, and takes all that the folder holds for durable, also what the harness itself has written there. See `Disk.startOver`. */
-  async startOver(folder: string): Promise<{ readonly hasStaleHandles: boolean }> {
-    return (await this.adoptDisk(folder)?.startOver()) ?? { hasStaleHandles: false };
+  async killAndMarkDurable(folder: string): Promise<{ readonly hasStaleHandles: boolean }> {
+    return (await this.adoptDisk(folder)?.turnOffKeepingData()) ?? { hasStaleHandles: false };
   }
 
   /** Notes that the target has just told another party something that it cannot take back. `text` words that for the report. */
-  committed(folder: string, text: string): void {
+  noteCommitment(folder: string, text: string): void {
     this.lastCommitment = { text, at: Disk.at(folder)?.now ?? 0 };
   }
 
@@ -164,7 +164,7 @@ export class PowerSupply {
   /** The target has stopped by itself, so nothing is lost. */
   async afterCleanStop(folder: string): Promise<void> {
     await this.adoptDisk(folder)?.kill();
-    this.settle(folder);
+    this.markDurable(folder);
   }
 
   /** Closes the disks, except `kept`, the folder of a server that outlives the trial. A replay adds nothing to the coverage. */
@@ -212,7 +212,7 @@ export class PowerSupply {
   private injectAt(point: SyncPoint): SyncFault['side'] | undefined {
     const interrupt = this.injector && this.pendingFault === undefined ? this.interruption() : undefined;
     if (interrupt === undefined) return undefined;
-    const name = this.injector?.at(...offerAt(point));
+    const name = this.injector?.at(...faultPointOfSync(point));
     if (name === undefined) return undefined;
     this.pendingFault = { fault: SYNC_FAULTS[name], seed: this.seed };
     interrupt();

@@ -13,7 +13,7 @@
 
 import type * as z from 'zod';
 import { excerpt } from '../../../model/excerpt.ts';
-import { CouldNotRun, NotReached, TimedOut, Unanswered } from '../../io/could-not-run.ts';
+import { CouldNotRun, NotReached, TimedOut, UnansweredCall } from '../../io/could-not-run.ts';
 import { fieldsOf } from '../../io/fields.ts';
 import { thrownText } from '../../io/thrown.ts';
 import {
@@ -28,14 +28,14 @@ import {
 import { isDefinite } from '../../kit/contract/errors.ts';
 import { type ExtraFields, withExtraFields } from '../../kit/contract/extra-fields.ts';
 import { HARNESS_METHODS, isHarnessMethod } from '../../kit/contract/harness-methods.ts';
-import { readMessage } from '../../kit/contract/read-as.ts';
+import { parseMessageIgnoringNulls } from '../../kit/contract/read-as.ts';
 import type { PowerSupply } from '../power/supply.ts';
 import { NAMED_KEYS } from '../simulated/keys.ts';
 import type { CodeWatch, EnvironmentVariables, Exception, Incarnation, Target } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';
-import type { OutlivingServer } from './wire/outliving-server.ts';
-import { type Arrived, Peer, type PeerReply, type Served } from './wire/peer.ts';
+import type { CrashSurvivingServer } from './wire/outliving-server.ts';
+import { type ArrivedResponse, Peer, type PeerReply, type ServedResponse } from './wire/peer.ts';
 import type { LineFaults } from './wire/wire.ts';
 
 export interface IncarnationOptions {
@@ -53,7 +53,7 @@ export interface IncarnationOptions {
 }
 
 /** The params of `initialize` that all roles share. */
-export interface Opening {
+export interface CommonInitializeParams {
   readonly protocolVersion: string;
   readonly protocolVersions: string[];
   readonly harness: { readonly name: string; readonly version: string };
@@ -66,8 +66,8 @@ export interface RoleCallbacks<M extends Methods> {
    * Only for a role that calls neither the decision log nor the provider: builds the params of `initialize`. Every other role gets the URLs of these two
    * services, and the keys with which the target verifies the harness's signatures.
    */
-  opening?(common: Opening): ParamsOf<M, 'initialize'>;
-  serve(method: string, params: unknown): Served | Promise<Served>;
+  opening?(common: CommonInitializeParams): ParamsOf<M, 'initialize'>;
+  serve(method: string, params: unknown): ServedResponse | Promise<ServedResponse>;
   /** Is called before every request. The function that it returns is the first to get the result or error. */
   asked?(method: string, params: object): (answer: RpcOutcome<unknown>) => void;
   /** Is called with every result in the moment in which its line arrives. */
@@ -78,7 +78,7 @@ export interface RoleCallbacks<M extends Methods> {
   /** For a target that runs in the harness's process. */
   readonly watch?: CodeWatch | undefined;
   /** Another server that the target calls over HTTP. */
-  readonly server?: OutlivingServer;
+  readonly server?: CrashSurvivingServer;
 }
 
 /** The methods that change nothing permanent at either end. */
@@ -115,7 +115,7 @@ export class Incarnations<M extends Methods> {
   /** A case sets this so that every message to the target gets an unknown field, or `null` for its absent fields. The target must tolerate both. */
   unknownFields: ExtraFields | null = null;
   /** The method of the latest request to the target. */
-  lastAsked: string | undefined;
+  lastRequestedMethod: string | undefined;
   /** How many requests to the target have no response yet. */
   openCalls = 0;
   /** The target has called the harness over HTTP. The timeouts of its client are in real time, whatever the trial's clock says. */
@@ -228,11 +228,11 @@ export class Incarnations<M extends Methods> {
 
   /** True if the target runs, a request is open, and the latest request had one of these methods. */
   isAnswering(methods: readonly string[]): boolean {
-    return !this.isDown && this.openCalls > 0 && methods.includes(this.lastAsked ?? '');
+    return !this.isDown && this.openCalls > 0 && methods.includes(this.lastRequestedMethod ?? '');
   }
 
   /** Kills the target at once, also while requests are open. Returns false if it was down already. */
-  pullPlug(): boolean {
+  killAtOnce(): boolean {
     if (this.isDown) return false;
     this.stop('it was killed', 'power cut');
     return true;
@@ -254,7 +254,7 @@ export class Incarnations<M extends Methods> {
     const power = isFolderOfServer ? undefined : this.options.power;
     if (this.isDown) return;
     this.isDown = true;
-    for (const server of this.servers) server.fallSilent();
+    for (const server of this.servers) server.stopResponding();
     const killed = this.incarnation?.kill() ?? this.starting?.then((started) => started.kill()).catch(() => {});
     this.killing = Promise.resolve(killed).then(async () => {
       await (how === 'power cut' ? power?.afterKill(dataDir) : power?.afterCleanStop(dataDir));
@@ -264,14 +264,14 @@ export class Incarnations<M extends Methods> {
     this.peer?.close(why);
   }
 
-  private get servers(): readonly OutlivingServer[] {
+  private get servers(): readonly CrashSurvivingServer[] {
     return [this.server, this.surroundings.server].filter((server) => server !== undefined);
   }
 
   /** Throws if the wire has closed although the target was not killed, as when its process has exited. */
   mustBeRunning(): void {
     const why = this.peer?.whyClosed;
-    if (!this.isDown && why !== undefined) throw new Unanswered(`it has ended: ${why}${this.endOfLog()}`);
+    if (!this.isDown && why !== undefined) throw new UnansweredCall(`it has ended: ${why}${this.endOfLog()}`);
   }
 
   /** After a kill, resolves once nothing of the target runs any more. */
@@ -299,7 +299,7 @@ export class Incarnations<M extends Methods> {
   }
 
   /** Serves a call of the target. A process that a killed target has left behind gets no response. */
-  private serve(method: string, params: unknown): Served | Promise<Served> {
+  private serve(method: string, params: unknown): ServedResponse | Promise<ServedResponse> {
     if (this.isDown) return { kind: 'silence' };
     this.notePromiseOfDurability(method, `${method} was called`);
     const served = this.surroundings.serve(method, params);
@@ -329,7 +329,7 @@ export class Incarnations<M extends Methods> {
     arrived?: (answer: RpcOutcome<ResultOf<M, K>>) => void,
   ): Promise<RpcOutcome<ResultOf<M, K>>> {
     const { peer, unknownFields } = this;
-    this.lastAsked = method;
+    this.lastRequestedMethod = method;
     if (peer === undefined || this.incarnation === undefined)
       throw new CouldNotRun('harness', `${method} before a start`);
     const declaredMs = this.initialized?.capabilities.callTimeoutMs ?? 0;
@@ -366,7 +366,7 @@ export class Incarnations<M extends Methods> {
    */
   private notePromiseOfDurability(method: string, event: string): void {
     const { power, dataDir } = this.options;
-    if (!ONLY_READS.test(method)) power?.committed(dataDir, event);
+    if (!ONLY_READS.test(method)) power?.noteCommitment(dataDir, event);
   }
 
   private missingResponseError(method: string, reply: PeerReply, timeoutMs: number): CouldNotRun {
@@ -374,7 +374,7 @@ export class Incarnations<M extends Methods> {
       const soFar = reply.soFar === undefined ? '' : `: ${reply.soFar}`;
       return new TimedOut(`no answer to ${method} in ${timeoutMs} ms${soFar}${this.endOfLog()}`);
     }
-    if (reply.kind === 'gone') return new Unanswered(`${method} was not answered: ${reply.why}${this.endOfLog()}`);
+    if (reply.kind === 'gone') return new UnansweredCall(`${method} was not answered: ${reply.why}${this.endOfLog()}`);
     const why = reply.kind === 'no message' ? reply.why : reply.kind;
     return new CouldNotRun('adapter', `its answer to ${method} is no message: ${why}`);
   }
@@ -413,7 +413,7 @@ export class Incarnations<M extends Methods> {
   }
 }
 
-function withUnknownFields(further: ExtraFields, method: string, served: Served): Served {
+function withUnknownFields(further: ExtraFields, method: string, served: ServedResponse): ServedResponse {
   if (served.kind !== 'result' || !isHarnessMethod(method)) return served;
   return { ...served, result: withExtraFields(further, HARNESS_METHODS[method].result.shape, served.result) };
 }
@@ -422,13 +422,13 @@ function withUnknownFields(further: ExtraFields, method: string, served: Served)
 function readResponse<Result>(
   method: string,
   schema: z.ZodType<object>,
-  reply: Arrived,
+  reply: ArrivedResponse,
 ): RpcOutcome<Result> | CouldNotRun {
   if (reply.kind === 'error') {
     const { code, message, data } = reply.error;
     return { kind: 'error', definite: isDefinite(reply.error), code, reasonCode: data?.reasonCode, message };
   }
-  const read = readMessage<unknown>(schema, reply.result);
+  const read = parseMessageIgnoringNulls<unknown>(schema, reply.result);
   if (read.success) return { kind: 'answered', result: read.data as Result };
   const [issue] = read.error.issues;
   const where = issue?.path.join('.') ?? '';

@@ -19,9 +19,9 @@ export const paceOf = (timeoutFactor: number): Pace => ({
 });
 
 /** The timeout factor of a second trial. A failure in real time counts only if that trial fails too. */
-export const SLOWER = 4;
+export const RETRY_TIMEOUT_FACTOR = 4;
 /** If the harness was stalled for longer, a client may have given up, or a reservation may have expired. */
-export const TOO_LATE_MS = FIRST_PACE.ttlMs / 10;
+export const MAX_HARNESS_STALL_MS = FIRST_PACE.ttlMs / 10;
 /** In real time, a case does not wait for a reservation whose TTL is longer. */
 export const LONGEST_TTL_MS = 10_000;
 
@@ -29,7 +29,7 @@ export const LONGEST_TTL_MS = 10_000;
 const OBSERVATIONS_PER_TTL = 10;
 
 /** Slows the pace for a system that shows an effect only after `settleMs`, since each observation must wait that long. */
-export const withSettling = ({ ttlMs, slackMs, quietMs }: Pace, settleMs: number): Pace => ({
+export const withSettlingTime = ({ ttlMs, slackMs, quietMs }: Pace, settleMs: number): Pace => ({
   ttlMs: ttlMs + OBSERVATIONS_PER_TTL * settleMs,
   slackMs: slackMs + settleMs,
   quietMs,

@@ -6,7 +6,7 @@
  * unseen, and its watchdog could end the test runner.
  */
 import { machineTime, preciseTime } from '../../io/clock.ts';
-import { onClock, type RoutedClock, routeClocks } from '../../io/clock-routing.ts';
+import { installClockRouters, type RoutedClock, runOnClock } from '../../io/clock-routing.ts';
 import { TimerWatch } from '../../io/timer-watch.ts';
 import * as timers from '../../io/timers.ts';
 import type { CodeWatch } from './targets/target.ts';
@@ -15,14 +15,14 @@ export class RealTimeWatch implements CodeWatch {
   private hasReadClock = false;
   private readonly timerWatch = new TimerWatch();
   private readonly clock = this.watchedClock();
-  private readonly unroute = routeClocks();
+  private readonly unroute = installClockRouters();
 
   inside<Result>(work: () => Result): Result {
-    return this.timerWatch.inside(() => onClock(this.clock, work));
+    return this.timerWatch.inside(() => runOnClock(this.clock, work));
   }
 
   outside<Result>(work: () => Result): Result {
-    return this.timerWatch.outside(() => onClock(undefined, work));
+    return this.timerWatch.outside(() => runOnClock(undefined, work));
   }
 
   /** What the code has done with the real time, as words that continue "the sink". Undefined if it has done nothing. */
@@ -40,7 +40,7 @@ export class RealTimeWatch implements CodeWatch {
   private watchedClock(): RoutedClock {
     const noted = <Time>(read: () => Time): Time => {
       this.hasReadClock = true;
-      return onClock(undefined, read);
+      return runOnClock(undefined, read);
     };
     const hrtime = (since?: [number, number]): readonly number[] => noted(() => process.hrtime(since));
     return {

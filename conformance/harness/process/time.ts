@@ -4,7 +4,7 @@
  */
 import { sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
-import { LONGEST_TTL_MS, type Pace, withSettling } from './pace.ts';
+import { LONGEST_TTL_MS, type Pace, withSettlingTime } from './pace.ts';
 import { type TrialClock, VirtualClock, WallClock } from './trial-clocks.ts';
 
 /** What a sink declares in its response to `initialize`. */
@@ -52,7 +52,7 @@ export class TrialTime {
 
   /** The probe has declared that an effect takes `settleMs` to become visible. */
   allowForSettling(settleMs: number): void {
-    this.pace = withSettling(this.pace, settleMs);
+    this.pace = withSettlingTime(this.pace, settleMs);
   }
 
   get hasVirtualClock(): boolean {

@@ -18,7 +18,7 @@ import { DrawingInjector } from '../search/drawn-faults.ts';
 import type { AnyGenerator } from '../search/generator.ts';
 import type { ReuseSlot } from '../search/reuse-slot.ts';
 import type { TalliedOutcome } from '../search/tally.ts';
-import { type Branch, branchText, type RunCalls, Walks } from '../search/walks.ts';
+import { type RunCalls, type WalkBranch, Walks, walkBranchText } from '../search/walks.ts';
 import type { ScheduleOutcome, ScheduleRunner } from './schedule-runner.ts';
 import { batchSize, type SearchPlan } from './search-record.ts';
 
@@ -86,7 +86,7 @@ export class Batches {
     const start = walks.start(walk);
     if (start === undefined) return;
 
-    let branch: Branch | undefined = start.branch;
+    let branch: WalkBranch | undefined = start.branch;
     while (branch !== undefined) {
       const visit: Visit = await this.visit(branch, `walk-${walk}-${branch.steps.length}`, reuse);
       // If earlier walks have begun with the same fault, they have counted its run, and this walk takes a second fault that they have not.
@@ -123,14 +123,14 @@ export class Batches {
     return this.visit({ base, steps: [] }, `base-${base + 1}`, reuse);
   }
 
-  private visit(branch: Branch, id: string, reuse: ReuseSlot): Promise<Visit> {
-    const key = branchText(branch);
+  private visit(branch: WalkBranch, id: string, reuse: ReuseSlot): Promise<Visit> {
+    const key = walkBranchText(branch);
     const visit = this.shortBranches.get(key) ?? this.runBranch(branch, id, reuse);
     if (branch.steps.length < 2) this.shortBranches.set(key, visit);
     return visit;
   }
 
-  private async runBranch({ base, steps }: Branch, id: string, reuse: ReuseSlot): Promise<Visit> {
+  private async runBranch({ base, steps }: WalkBranch, id: string, reuse: ReuseSlot): Promise<Visit> {
     const outcome = await this.runner.run(id, { scenario: this.baseScenarios[base], steps }, { reuse });
     const canGrow = outcome.result.verdict.verdict === 'passed' && outcome.schedule.steps.length === steps.length;
     return { outcome: summarize(outcome, { isDrawn: false }), calls: canGrow ? outcome.calls : undefined };

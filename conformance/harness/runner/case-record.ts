@@ -106,5 +106,5 @@ export function readCaseRecord(role: Role, id: string, value: unknown): Recorded
 }
 
 /** Returns the version that the target has reported in a record, or undefined if the target never started. */
-export const versionIn = (value: unknown): string | undefined =>
+export const targetVersionInRecord = (value: unknown): string | undefined =>
   recordSchema.safeParse(value).data?.notes.identity?.version;

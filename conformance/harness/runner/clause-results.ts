@@ -12,7 +12,7 @@ const NEVER_REACHED: CheckVerdict = { verdict: 'not applicable', why: 'no case c
 type CaseVerdict = Pick<CaseResult, 'id' | 'verdict'>;
 
 /** `results` begins with the results of `cases`, in the same order. Further results, such as failures of the search, may follow. */
-export function clausesOf(
+export function resultsByClause(
   cases: readonly CaseRow[],
   results: readonly CaseResult[],
   ruleNamed: (id: string) => NamedRule,

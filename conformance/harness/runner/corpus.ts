@@ -2,12 +2,12 @@
 import type { FoundScheduleResult } from '../../../properties/results/result.ts';
 import { scheduleText } from '../search/faults.ts';
 import { needsPowerLoss, type SavedSchedule } from '../search/saved.ts';
-import type { Blocker } from '../search/tally.ts';
+import type { SearchBlocker } from '../search/tally.ts';
 import type { ScheduleOutcome, ScheduleRunner } from './schedule-runner.ts';
 import type { SearchContext } from './search-options.ts';
 import type { CorpusResult } from './search-record.ts';
 
-const NEEDS_POWER_LOSS: Blocker = {
+const NEEDS_POWER_LOSS: SearchBlocker = {
   fault: 'limit',
   why: 'a saved schedule was found with --power-loss, and shows nothing without it',
 };
@@ -20,7 +20,7 @@ export async function replayCorpus(context: SearchContext, runner: ScheduleRunne
   if (whyNot) return { found: [], stuck: { fault: 'limit', why: whyNot } };
 
   const found: FoundScheduleResult[] = [];
-  let blocker: Blocker | null = null;
+  let blocker: SearchBlocker | null = null;
   for (const [index, saved] of plan.corpus.entries()) {
     if (needsPowerLoss(saved) && options.powerLoss === undefined) {
       blocker ??= NEEDS_POWER_LOSS;
@@ -42,7 +42,7 @@ function whyNothingWasShown(
   saved: SavedSchedule,
   outcome: ScheduleOutcome,
   isFromPropertyTest: boolean,
-): Blocker | null {
+): SearchBlocker | null {
   const { verdict } = outcome.result;
   if (verdict.verdict === 'could not run') return { fault: verdict.fault, why: verdict.why };
   if (verdict.verdict === 'not applicable') return { fault: 'limit', why: verdict.why };

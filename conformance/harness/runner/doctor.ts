@@ -6,13 +6,13 @@
 import { textsOf } from '../../../properties/results/remarks/index.ts';
 import type { CheckupResult, CheckupStep } from '../../../properties/results/result.ts';
 import type { CouldNotRunCause } from '../../../properties/results/verdict.ts';
-import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
-import type { Introduction } from '../../kit/contract/contract.ts';
+import { CouldNotRun, UnansweredCall, unlessSignalAborts } from '../../io/could-not-run.ts';
+import type { InitializeResponse } from '../../kit/contract/contract.ts';
 import type { IncarnationOptions } from '../process/incarnations.ts';
 import { CannotStart, type TargetBase } from '../process/targets/target.ts';
 import type { Trial } from '../trial.ts';
 
-export interface ExamineOptions extends Omit<IncarnationOptions, 'target'> {
+export interface CheckupOptions extends Omit<IncarnationOptions, 'target'> {
   readonly target: TargetBase;
   readonly probe?: string;
   /** It is aborted if the checkup must end early. Its reason says why. */
@@ -23,23 +23,29 @@ export interface ExamineOptions extends Omit<IncarnationOptions, 'target'> {
  * Records a step. `saw` is what was observed, and `fix` says what to change if the step is not `ok`. With `isJudged`, the suite can still run, and will fail
  * the target.
  */
-export type NoteStep = (step: string, ok: boolean, saw: string, fix?: string | null, isJudged?: boolean) => void;
+export type RecordCheckupStep = (
+  step: string,
+  ok: boolean,
+  saw: string,
+  fix?: string | null,
+  isJudged?: boolean,
+) => void;
 
 /** A trial that has not started, and the role whose steps it will take. */
 export interface Checkup {
-  readonly role: { readonly name: string; doctor(trial: Trial, note: NoteStep): Promise<void> };
+  readonly role: { readonly name: string; doctor(trial: Trial, note: RecordCheckupStep): Promise<void> };
   readonly trial: Trial;
 }
 
-export async function examine(
+export async function runCheckup(
   { role, trial }: Checkup,
-  { target, signal }: Pick<ExamineOptions, 'target' | 'signal'>,
+  { target, signal }: Pick<CheckupOptions, 'target' | 'signal'>,
 ): Promise<CheckupResult> {
   const steps: CheckupStep[] = [];
-  const note: NoteStep = (step, ok, saw, fix = null, isJudged = false) =>
+  const note: RecordCheckupStep = (step, ok, saw, fix = null, isJudged = false) =>
     void steps.push({ step, ok, saw, fix: ok ? null : fix, ...(isJudged && !ok ? { isJudged } : {}) });
   try {
-    await unlessEnded(role.doctor(trial, note), signal);
+    await unlessSignalAborts(role.doctor(trial, note), signal);
   } catch (error) {
     const saw = error instanceof Error ? error.message : String(error);
     // A service that is no JSON-RPC server responds to `initialize` with an HTTP error, which the message of the error quotes.
@@ -55,9 +61,9 @@ export async function examine(
 }
 
 /** Records the steps that check the target's response to `initialize`, its *introduction*. `known` has the capabilities of the role. */
-export function noteIntroduction(
-  note: NoteStep,
-  { introduction }: { readonly introduction: Introduction },
+export function checkInitializeResponse(
+  note: RecordCheckupStep,
+  { introduction }: { readonly introduction: InitializeResponse },
   known: readonly string[],
 ): void {
   const { protocolVersion, capabilities } = introduction;
@@ -75,7 +81,7 @@ const PLAIN_HTTP =
 function fixFor(error: unknown): string | null {
   if (error instanceof CannotStart) return null;
   if (!(error instanceof CouldNotRun)) return FIXES.harness;
-  return error.fault === 'target' && !(error instanceof Unanswered) ? null : FIXES[error.fault];
+  return error.fault === 'target' && !(error instanceof UnansweredCall) ? null : FIXES[error.fault];
 }
 
 const FIXES: Readonly<Record<CouldNotRunCause, string | null>> = {

@@ -4,9 +4,9 @@ import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { skippedCaseResult } from './case-result.ts';
 import { mergeLegacySearch } from './migrations/search-shards.ts';
-import { searchIn, type TestPlan } from './plan.ts';
-import { type Missing, mergeSearch, type ScheduleSearchResult } from './search-record.ts';
-import { candidatesOf } from './selection.ts';
+import { searchPlanIn, type TestPlan } from './plan.ts';
+import { type MissingFromShards, mergeSearch, type ScheduleSearchResult } from './search-record.ts';
+import { candidateCasesOf } from './selection.ts';
 import {
   casesOfRun,
   initialProgress,
@@ -23,7 +23,7 @@ export function resultOfShards(
   role: Role,
   plan: TestPlan,
   journal: WorkJournal,
-): { readonly result: ConformanceResult } | Missing {
+): { readonly result: ConformanceResult } | MissingFromShards {
   const progress = initialProgress(role, requestIn(plan));
   restorePowerCoverageOfSearches(progress, journal);
   restoreCases(progress, journal);
@@ -45,7 +45,7 @@ const requestIn = ({ level, only, probe, powerLoss }: TestPlan): SuiteRequest =>
 /** The shards are numbered from 1, and the first number without an entry ends the list. */
 function restorePowerCoverageOfSearches({ powerCoverage }: SuiteProgress, journal: WorkJournal): void {
   for (let shard = 1; ; shard++) {
-    const wasRestored = powerCoverage?.recall(journal.recalled(powerKeyOfSearch(shard))) === true;
+    const wasRestored = powerCoverage?.restoreTotals(journal.recalled(powerKeyOfSearch(shard))) === true;
     if (!wasRestored) return;
   }
 }
@@ -57,7 +57,7 @@ function restoreCases(progress: SuiteProgress, journal: WorkJournal): void {
     const result = restoreCase(progress, testCase, journal);
     if (result !== undefined) results.set(testCase, result);
   };
-  const [first] = candidatesOf(state.role, request);
+  const [first] = candidateCasesOf(state.role, request);
   if (first === undefined) return;
   restore(first);
   const skipReason = skipReasonAfter(results.get(first), state.facts);
@@ -68,8 +68,12 @@ function restoreCases(progress: SuiteProgress, journal: WorkJournal): void {
 }
 
 /** Returns undefined if the plan has no search. */
-function restoreSearch(role: Role, plan: TestPlan, journal: WorkJournal): ScheduleSearchResult | Missing | undefined {
-  const search = searchIn(plan);
+function restoreSearch(
+  role: Role,
+  plan: TestPlan,
+  journal: WorkJournal,
+): ScheduleSearchResult | MissingFromShards | undefined {
+  const search = searchPlanIn(plan);
   if (search === undefined) return undefined;
   // Every later release stores the depth of its search.
   const isOfFirstRelease = plan.depth === undefined;

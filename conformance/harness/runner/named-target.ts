@@ -5,7 +5,7 @@
  */
 import { resolve } from 'node:path';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { moduleAt } from '../../io/module.ts';
+import { importUserModule } from '../../io/module.ts';
 import { withIsolation } from '../process/modules/module-target.ts';
 import { CommandedServer } from '../process/targets/commanded-server.ts';
 import { type HttpCommands, httpTarget } from '../process/targets/http.ts';
@@ -27,7 +27,7 @@ export async function targetNamed(role: Role, name: string, commands: HttpComman
     case 'stdio':
       return rest === ''
         ? refused('', 'stdio: names no command', fix)
-        : parsed(withServer(stdioTarget(rest), commands));
+        : parsed(withCommandedServer(stdioTarget(rest), commands));
     case 'http':
     case 'https':
       return URL.canParse(name) ? parsed(httpTarget(name, commands)) : refused('', `"${name}" is no URL`, fix);
@@ -43,7 +43,7 @@ export async function targetNamed(role: Role, name: string, commands: HttpComman
 }
 
 /** With `--start-cmd` and `--kill-cmd`, the target keeps its data in a server, which the harness starts and kills by those commands. */
-export const withServer = (target: Target, commands: HttpCommands): Target =>
+export const withCommandedServer = (target: Target, commands: HttpCommands): Target =>
   commands.start === undefined || commands.kill === undefined
     ? target
     : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
@@ -65,10 +65,10 @@ async function moduleTarget(
   commands: HttpCommands,
 ): Promise<Parsed<Target>> {
   try {
-    const loaded = await moduleAt(resolve(file));
+    const loaded = await importUserModule(resolve(file));
     const create = loaded[factory] ?? loaded.default;
     if (typeof create === 'function') {
-      const target = withServer(inProcessTarget(name, adaptFactory(create as CreateTarget), true), commands);
+      const target = withCommandedServer(inProcessTarget(name, adaptFactory(create as CreateTarget), true), commands);
       return parsed(isolates ? withIsolation(target, file, factory) : withSharedState(target, 'stdio:COMMAND'));
     }
     return refused(

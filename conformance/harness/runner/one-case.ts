@@ -17,7 +17,7 @@
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { explainPowerFailure } from '../power/blame.ts';
 import { PowerCoverage } from '../power/coverage.ts';
-import { defaultPowerLossFor, powerNotCut } from '../power/run.ts';
+import { defaultPowerLossFor, powerNotCutRemark } from '../power/run.ts';
 import type { ReplayControl } from '../power/supply.ts';
 import type { CaseContext, CaseSettings, RunnableCase, TrialOutcome } from './one-trial.ts';
 import type { CaseSource } from './reruns.ts';
@@ -50,7 +50,7 @@ async function runWithPowerCuts(
   const coverage = new PowerCoverage();
   const powerLoss = defaultPowerLossFor(context.settings.target, coverage);
   if ('whyNot' in powerLoss) {
-    const remarks = powerLoss.isOfMachine ? [powerNotCut(powerLoss.whyNot)] : [];
+    const remarks = powerLoss.isOfMachine ? [powerNotCutRemark(powerLoss.whyNot)] : [];
     return passWithoutPowerCut(powerLoss.whyNot, mergeFacts(passed.facts, { remarks }));
   }
 
@@ -62,9 +62,12 @@ async function runWithPowerCuts(
   if (verdict.verdict === 'failed' && wasCut) return { ...cut, facts: mergeFacts(cut.facts, { hasCutPower: true }) };
   if (settings.signal?.aborted === true) return cut;
   const facts = mergeFacts(passed.facts, { remarks: cut.facts.remarks });
-  if (verdict.verdict === 'failed') return passWithoutPowerCut(`the target does not work under the supervisor: ${failed[0]?.saw}`);
+  if (verdict.verdict === 'failed')
+    return passWithoutPowerCut(`the target does not work under the supervisor: ${failed[0]?.saw}`);
   const whyNot = verdict.verdict === 'passed' ? coverage.whyUntested : verdict.why;
-  return whyNot === null ? { ...passed, facts: mergeFacts(facts, { hasCutPower: true }) } : passWithoutPowerCut(whyNot, facts);
+  return whyNot === null
+    ? { ...passed, facts: mergeFacts(facts, { hasCutPower: true }) }
+    : passWithoutPowerCut(whyNot, facts);
 }
 
 async function runWithControls(source: CaseSource, context: CaseContext, others: OtherCases): Promise<TrialOutcome> {

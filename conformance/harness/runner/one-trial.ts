@@ -2,7 +2,7 @@
  * Makes one *trial*, which is one attempt at a case with a fresh data folder, and turns its checks and errors into a verdict.
  * This is the innermost of the layers that `one-case.ts` describes.
  *
- * A case breaks off by throwing. `Unanswered` says that the target has ended or has not responded in time, and `NotReached` that the situation
+ * A case breaks off by throwing. `UnansweredCall` says that the target has ended or has not responded in time, and `NotReached` that the situation
  * which the case waits for never came.
  */
 
@@ -15,12 +15,12 @@ import {
   CouldNotRun,
   NotApplicable,
   NotReached,
-  Unanswered,
-  unlessEnded,
+  UnansweredCall,
+  unlessSignalAborts,
 } from '../../io/could-not-run.ts';
-import { unlessInDoubt } from '../power/blame.ts';
+import { withoutPassIfNotRolledBack } from '../power/blame.ts';
 import { PowerSupply, type ReplayControl } from '../power/supply.ts';
-import { SLOWER } from '../process/pace.ts';
+import { RETRY_TIMEOUT_FACTOR } from '../process/pace.ts';
 import type { TargetBase } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
@@ -113,7 +113,7 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
       trial,
       number,
       // A pass does not count if the power cuts were unable to roll anything back.
-      result: power === undefined ? result : unlessInDoubt(result, power),
+      result: power === undefined ? result : withoutPassIfNotRolledBack(result, power),
       facts,
       mayBeLate: couldMoreTimeHelp(trial, verdict, ending),
       rerun: verdict.verdict === 'failed' ? undefined : rerun,
@@ -143,7 +143,7 @@ function trialOptionsOf(
     ...(power === undefined ? settings : withPowerCuts(settings, power)),
     name,
     clockStartMs: canRestart ? 0 : facts.clockMs,
-    timeoutFactor: hasMoreTime === true ? SLOWER : 1,
+    timeoutFactor: hasMoreTime === true ? RETRY_TIMEOUT_FACTOR : 1,
     isInRealTime: !facts.hasVirtualClock,
     previousTrial: previous?.trial,
     runSetup,
@@ -185,13 +185,13 @@ async function startAndRun(testCase: CaseRow, trial: Trial, context: CaseContext
   const { role, settings } = context;
   let { facts } = context;
   try {
-    facts = await unlessEnded(startTarget(role, trial, facts), settings.signal);
+    facts = await unlessSignalAborts(startTarget(role, trial, facts), settings.signal);
     const why = role.notApplicable(testCase, trial);
     if (why !== null) return { facts, verdict: { verdict: 'not applicable', why } };
     // This lets the power supply kill the target in the middle of a sync.
     if (trial.options.power !== undefined) trial.options.power.interruption = () => trial.interruption();
     try {
-      await unlessEnded(role.run(testCase, trial), settings.signal);
+      await unlessSignalAborts(role.run(testCase, trial), settings.signal);
     } finally {
       facts = mergeFacts(facts, { learnt: role.learn?.(trial) ?? {} });
     }
@@ -208,7 +208,7 @@ const ENDED_BY_ITSELF = /\bit (exited with code \d+|was \w+ by SIG\w+)/;
 function judgeError(error: unknown, trial: Trial, context: CaseContext): CheckVerdict {
   const saw = contractViolationIn(error, trial, context);
   const [, how] = ENDED_BY_ITSELF.exec(saw ?? '') ?? [];
-  const why = how !== undefined && error instanceof Unanswered && { reason: reason('target/ended', { how }) };
+  const why = how !== undefined && error instanceof UnansweredCall && { reason: reason('target/ended', { how }) };
   if (saw !== undefined) trial.check({ clause: 'CONTRACT-ANSWERS', ok: false, saw, mayBeLate: true, ...why });
 
   // A check that failed before the error still counts.
@@ -223,7 +223,7 @@ function judgeError(error: unknown, trial: Trial, context: CaseContext): CheckVe
 function contractViolationIn(error: unknown, trial: Trial, { facts, hasMoreTime }: CaseContext): string | undefined {
   // First, the target responds in other cases, but in no trial of this one.
   const isRetryOfWorkingTarget = facts.hasPassedCase && hasMoreTime === true;
-  if (isRetryOfWorkingTarget && error instanceof Unanswered) return error.message;
+  if (isRetryOfWorkingTarget && error instanceof UnansweredCall) return error.message;
 
   // Second, the target has stopped working after a power cut took some of its data.
   const isCausedByTarget =

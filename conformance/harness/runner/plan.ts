@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { effortSchema } from '../../../properties/results/effort.ts';
 import type { Role } from '../role.ts';
-import { savedSchema } from '../search/saved.ts';
+import { savedScheduleSchema } from '../search/saved.ts';
 import { SEARCH_DEFAULTS, type SearchPlan } from './search-record.ts';
 
 const text = z.string().max(4_096);
@@ -23,7 +23,7 @@ export const planSchemaOf = ({ name, generator }: Role) =>
     seed: text,
     runs: z.int().min(0).max(100_000_000).nullable(),
     mostFailures: z.int().min(1).max(100),
-    corpus: z.array(generator === undefined ? z.never() : savedSchema({ name, generator })).max(10_000),
+    corpus: z.array(generator === undefined ? z.never() : savedScheduleSchema({ name, generator })).max(10_000),
     depth: z.int().min(1).optional(),
     isDefault: z.boolean().optional(),
     powerLoss: z.literal(true).optional(),
@@ -33,7 +33,7 @@ export const planSchemaOf = ({ name, generator }: Role) =>
 export type TestPlan = z.infer<ReturnType<typeof planSchemaOf>>;
 
 /** Returns the plan's search, or undefined if the plan has none. */
-export function searchIn(plan: TestPlan): SearchPlan | undefined {
+export function searchPlanIn(plan: TestPlan): SearchPlan | undefined {
   const { seed, runs, mostFailures, corpus, depth = SEARCH_DEFAULTS.depth, isDefault = false } = plan;
   return runs === 0 && corpus.length === 0 ? undefined : { seed, runs, mostFailures, corpus, depth, isDefault };
 }

@@ -10,9 +10,9 @@
  */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
-import { watchLateness } from '../../io/clock.ts';
+import { watchEventLoopStalls } from '../../io/clock.ts';
 import type { ReadWriteLock } from '../../io/read-write-lock.ts';
-import { TOO_LATE_MS } from '../process/pace.ts';
+import { MAX_HARNESS_STALL_MS } from '../process/pace.ts';
 import { rulesBrokenIn } from './case-result.ts';
 import type { CaseContext, TrialOutcome } from './one-trial.ts';
 import { type CaseSource, runWithReruns } from './reruns.ts';
@@ -66,9 +66,9 @@ const hasBrokenDown = ({ verdict }: CaseResult): boolean =>
 async function watchForStall(
   work: () => Promise<TrialOutcome>,
 ): Promise<{ readonly outcome: TrialOutcome; readonly hasStalled: boolean }> {
-  const eventLoopDelay = watchLateness();
+  const eventLoopDelay = watchEventLoopStalls();
   const outcome = await work();
-  return { outcome, hasStalled: eventLoopDelay.end() > TOO_LATE_MS };
+  return { outcome, hasStalled: eventLoopDelay.end() > MAX_HARNESS_STALL_MS };
 }
 
 /** Returns the remark about a failure that a retry has not shown again. Its id says whether lateness explains the failure. */

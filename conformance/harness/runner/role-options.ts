@@ -31,9 +31,9 @@ export interface TargetKinds {
 export type RoleOptions = Readonly<Partial<Record<Option, TargetKinds>>>;
 
 export const ANY_TARGET: TargetKinds = { names: /^/, called: 'any target' };
-export const BY_URL: TargetKinds = { names: /^https?:/, called: 'a target that is given by its URL' };
+export const URL_TARGETS: TargetKinds = { names: /^https?:/, called: 'a target that is given by its URL' };
 /** The harness starts and kills every other target by itself. */
-export const STARTED_BY_COMMANDS: RoleOptions = { start: BY_URL, kill: BY_URL };
+export const STARTED_BY_COMMANDS: RoleOptions = { start: URL_TARGETS, kill: URL_TARGETS };
 
 /** Returns whether a role refuses this flag with every target. */
 export const refusesFlag = ({ options = {} }: { readonly options?: RoleOptions }, flag: string | undefined): boolean =>
@@ -47,7 +47,7 @@ export function ignoredOptions(
 ): readonly InputProblem[] {
   return (Object.keys(FLAGS) as Option[]).flatMap((option) => {
     const kinds = options[option];
-    if (option === 'kill' && kinds === BY_URL && given.kill !== undefined && given.start === undefined)
+    if (option === 'kill' && kinds === URL_TARGETS && given.kill !== undefined && given.start === undefined)
       return [{ pointer: FLAGS.kill, reason: 'the target could not be started again', remedy: 'give --start-cmd too' }];
     const isGiven = [given[option] ?? []].flat().length > 0;
     if (!isGiven || kinds?.names.test(target) === true) return [];

@@ -4,7 +4,7 @@
  */
 
 import type { Observation } from '../../../model/observation.ts';
-import { eventWords } from '../../../properties/event-words.ts';
+import { phraseOfObservation } from '../../../properties/event-words.ts';
 import { arrowOf } from '../../../properties/registry-steps.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 
@@ -30,7 +30,7 @@ const MAX_ROUND_LENGTH = 6;
 /** Lines that repeat less often than this are printed as they are. */
 const MIN_ROUNDS = 3;
 
-/** `arrowOf` gives the sender and the receiver of an observation, and `eventWords` its usual sentence without the name of the party. */
+/** `arrowOf` gives the sender and the receiver of an observation, and `phraseOfObservation` its usual sentence without the name of the party. */
 export function scheduleLines(trace: readonly Observation[], format: TraceFormat): readonly ScheduleStep[] {
   const shown = trace.filter((each, index) => format.isShown(each, trace, index));
   const isOneComposite = new Set(shown.map(({ composite }) => composite)).size < 2;
@@ -38,7 +38,7 @@ export function scheduleLines(trace: readonly Observation[], format: TraceFormat
     const nameOf = (party: string): string =>
       isOneComposite || party !== observation.party ? party : nameInComposite(party, observation.composite);
     const { from, to } = arrowOf(observation);
-    const sentence = `${nameOf(observation.party)} ${format.sentenceOf?.(observation) ?? eventWords(observation)}`;
+    const sentence = `${nameOf(observation.party)} ${format.sentenceOf?.(observation) ?? phraseOfObservation(observation)}`;
     const mark = format.isWrong?.(observation) === true ? { isWrong: true as const } : {};
     return {
       atMs: observation.at,
@@ -93,7 +93,7 @@ export const nameInComposite = (party: string, composite: string): string =>
   `${party} in ${withoutTrialName(composite)}`;
 
 /** One crash or restart is recorded once for each open saga or task. This is true for all those observations but the first. */
-export function isEcho(trace: readonly Observation[], index: number): boolean {
+export function repeatsCrashOrRestart(trace: readonly Observation[], index: number): boolean {
   const previous = trace[index - 1];
   const observation = trace[index];
   const isCrashOrRestart = observation?.type === 'crashed' || observation?.type === 'restarted';

@@ -6,9 +6,9 @@ import * as z from 'zod';
 import { foundScheduleResultSchema } from '../../../properties/results/conformance-result.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { FoundScheduleResult, RandomResult } from '../../../properties/results/result.ts';
-import { faultSchema } from '../../../properties/results/verdict.ts';
+import { couldNotRunCauseSchema } from '../../../properties/results/verdict.ts';
 import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
-import { Driver, type JournalSlot } from '../search/driver.ts';
+import { type JournalSlot, SearchDriver } from '../search/driver.ts';
 import type { SavedSchedule } from '../search/saved.ts';
 import { outcomeSchema, type SearchSize, searchSizeSchema, type TalliedOutcome, Tally } from '../search/tally.ts';
 
@@ -45,7 +45,7 @@ export interface ScheduleSearchResult {
 }
 
 /** Says as a phrase what a merge has found in no shard, such as "the generated schedules". */
-export interface Missing {
+export interface MissingFromShards {
   readonly missing: string;
 }
 
@@ -58,7 +58,7 @@ export const NO_CORPUS: CorpusResult = { found: [], stuck: null };
 
 const corpusResultSchema = z.object({
   found: z.array(foundScheduleResultSchema),
-  stuck: z.object({ fault: faultSchema, why: z.string() }).nullable(),
+  stuck: z.object({ fault: couldNotRunCauseSchema, why: z.string() }).nullable(),
 });
 const batchSchema = z.array(outcomeSchema);
 
@@ -104,8 +104,8 @@ export function buildSearchResult(plan: SearchPlan, parts: SearchParts, isShard:
 }
 
 /** Returns what one machine would have found, from the entries of all shards. */
-export function mergeSearch(plan: SearchPlan, journal: WorkJournal): ScheduleSearchResult | Missing {
-  const driver = new Driver({ journal });
+export function mergeSearch(plan: SearchPlan, journal: WorkJournal): ScheduleSearchResult | MissingFromShards {
+  const driver = new SearchDriver({ journal });
   const size = driver.recalled(JOURNAL_ENTRIES.size());
   const corpus = plan.corpus.length === 0 ? NO_CORPUS : driver.recalled(JOURNAL_ENTRIES.corpus());
   if (size === undefined || corpus === undefined) return { missing: 'the generated schedules' };

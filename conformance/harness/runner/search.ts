@@ -10,11 +10,17 @@
  * a new result only if its last argument, when there is one, says that the result is final. `options.part` is this machine's shard.
  */
 import type { FoundScheduleResult } from '../../../properties/results/result.ts';
-import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';
+import { CouldNotRun, unlessSignalAborts } from '../../io/could-not-run.ts';
 import { isError } from '../../io/realms.ts';
-import { Driver } from '../search/driver.ts';
+import { SearchDriver } from '../search/driver.ts';
 import { ReuseSlot } from '../search/reuse-slot.ts';
-import { type Blocker, type SearchSize, type TalliedFailure, type TalliedOutcome, Tally } from '../search/tally.ts';
+import {
+  type SearchBlocker,
+  type SearchSize,
+  type TalliedFailure,
+  type TalliedOutcome,
+  Tally,
+} from '../search/tally.ts';
 import { Batches } from './batches.ts';
 import { replayCorpus } from './corpus.ts';
 import { startTarget } from './one-trial.ts';
@@ -32,7 +38,7 @@ import { defaultRuns, sizeOfSearch, sizeWithoutTarget } from './search-size.ts';
 
 /** The context of a search whose target is known. */
 interface RunningSearch extends SearchContext {
-  readonly driver: Driver;
+  readonly driver: SearchDriver;
   readonly runner: ScheduleRunner;
 }
 
@@ -41,11 +47,11 @@ export async function runSearch(context: SearchContext, jobs: () => number): Pro
   const { state, generator, plan, options } = context;
   const { journal, part } = options;
   const startBlocker = await ensureTargetHasStarted(context);
-  const driver = new Driver({ journal, part, jobs: jobs() });
+  const driver = new SearchDriver({ journal, part, jobs: jobs() });
   if (startBlocker !== null) return resultWithoutTarget(context, driver, startBlocker);
 
   const search: RunningSearch = { ...context, driver, runner: new ScheduleRunner(state, generator, options) };
-  const size = await driver.once(JOURNAL_ENTRIES.size(), async () => sizeOfSearch(context));
+  const size = await driver.runUnlessInJournal(JOURNAL_ENTRIES.size(), async () => sizeOfSearch(context));
   const corpus = await replayCorpusOnce(search);
   const tally = new Tally(size, plan.mostFailures, options.knownRules);
   const hasSchedules = size.runs !== 0 && size.whyNot === null;
@@ -55,7 +61,7 @@ export async function runSearch(context: SearchContext, jobs: () => number): Pro
 }
 
 const isAborted = ({ signal }: ScheduleSearchOptions): boolean => signal?.aborted === true;
-const blockerOfAbort = ({ signal }: ScheduleSearchOptions): Blocker => ({
+const blockerOfAbort = ({ signal }: ScheduleSearchOptions): SearchBlocker => ({
   fault: 'limit',
   why: String(signal?.reason),
 });
@@ -69,14 +75,14 @@ const storesUnjudgedWork = (options: ScheduleSearchOptions): boolean =>
   options.part !== undefined && !isAborted(options);
 
 /** Starts the target once, unless a named case has done so. Returns why no schedule can run, or null if schedules can. */
-async function ensureTargetHasStarted({ state, options }: SearchContext): Promise<Blocker | null> {
+async function ensureTargetHasStarted({ state, options }: SearchContext): Promise<SearchBlocker | null> {
   const { role, facts } = state;
   if (isAborted(options)) return blockerOfAbort(options);
   if (facts.fatalReason !== null) return { fault: 'limit', why: facts.fatalReason };
   if (facts.identity !== null) return null;
   const trial = role.open({ ...options, name: 'search' }, facts.learnt);
   try {
-    const afterStart = await unlessEnded(startTarget(role, trial, facts), options.signal);
+    const afterStart = await unlessSignalAborts(startTarget(role, trial, facts), options.signal);
     state.addFacts({ ...afterStart, clockMs: trial.now() });
     return null;
   } catch (error) {
@@ -93,12 +99,12 @@ async function ensureTargetHasStarted({ state, options }: SearchContext): Promis
  */
 async function resultWithoutTarget(
   context: SearchContext,
-  driver: Driver,
-  blocker: Blocker,
+  driver: SearchDriver,
+  blocker: SearchBlocker,
 ): Promise<ScheduleSearchResult> {
   const { plan, options } = context;
   const isShard = options.part !== undefined;
-  const size = await driver.once(
+  const size = await driver.runUnlessInJournal(
     JOURNAL_ENTRIES.size(),
     async () => sizeWithoutTarget(context),
     () => isShard,
@@ -122,8 +128,8 @@ async function resultWithoutTarget(
 /** Only the first shard replays the corpus. */
 async function replayCorpusOnce(search: RunningSearch): Promise<CorpusResult> {
   const { plan, options, driver, runner } = search;
-  if (plan.corpus.length === 0 || !driver.isMine(0)) return NO_CORPUS;
-  return driver.once(
+  if (plan.corpus.length === 0 || !driver.isOfThisShard(0)) return NO_CORPUS;
+  return driver.runUnlessInJournal(
     JOURNAL_ENTRIES.corpus(),
     () => replayCorpus(search, runner),
     ({ stuck }) => stuck === null || storesUnjudgedWork(options),
@@ -152,7 +158,7 @@ async function runBatches(search: RunningSearch, { runs }: SearchSize, tally: Ta
     const shouldStop = (): boolean => tally.isOver || isAborted(options);
     const belongsInJournal = (outcomes: readonly TalliedOutcome[]): boolean =>
       outcomes.length === count && !isAborted(options) && (storesUnjudgedWork(options) || outcomes.every(hasVerdict));
-    return driver.once(
+    return driver.runUnlessInJournal(
       JOURNAL_ENTRIES.batch(batch),
       () => batches.run(batch, count, reuse, shouldStop),
       belongsInJournal,
@@ -195,7 +201,7 @@ async function shrinkOnce(
   failure: TalliedFailure,
 ): Promise<FoundScheduleResult> {
   if (isAborted(options)) return runner.describeFailure(failure.label, failure.run, failure);
-  return driver.once(
+  return driver.runUnlessInJournal(
     JOURNAL_ENTRIES.failure(failure.run),
     () => runner.shrinkAndConfirm(failure),
     () => !isAborted(options),

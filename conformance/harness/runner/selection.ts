@@ -14,7 +14,7 @@ export interface Selection {
 }
 
 /** Returns the cases that the run may have, as far as that is known before the target has started. */
-export const candidatesOf = (role: Role, { only, cutsPower }: Selection): readonly CaseRow[] =>
+export const candidateCasesOf = (role: Role, { only, cutsPower }: Selection): readonly CaseRow[] =>
   role.cases.filter(
     (each) => isWanted(each, only, cutsPower) || (asksForShortRun(only) && role.isInShortRun?.(each) === true),
   );

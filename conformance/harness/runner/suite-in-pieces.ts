@@ -8,7 +8,7 @@ import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { RunState } from './run-state.ts';
-import { candidatesOf } from './selection.ts';
+import { candidateCasesOf } from './selection.ts';
 import { continueSuite, lanesFor, runSideBySide, type SuiteOptions } from './suite.ts';
 import { casesOfRun, initialProgress, type SuiteProgress, type SuiteRequest } from './suite-progress.ts';
 import { buildSuiteResult } from './suite-result.ts';
@@ -31,7 +31,7 @@ export class SuiteInPieces {
   /** True if the run has this case, after what the pieces so far have found out. The first piece may have any candidate. */
   hasCase(id: string): boolean {
     const { total } = this;
-    const cases = total.results.size === 0 ? candidatesOf(total.state.role, total.request) : casesOfRun(total);
+    const cases = total.results.size === 0 ? candidateCasesOf(total.state.role, total.request) : casesOfRun(total);
     return cases.some((each) => each.id === id);
   }
 

@@ -10,7 +10,7 @@ import type { CaseRow, Role } from '../role.ts';
 import { caseKey, readCaseRecord } from './case-record.ts';
 import { RunState } from './run-state.ts';
 import type { ScheduleSearchResult } from './search-record.ts';
-import { candidatesOf, type Selection, staysInRun } from './selection.ts';
+import { candidateCasesOf, type Selection, staysInRun } from './selection.ts';
 import type { TargetFacts } from './target-facts.ts';
 
 /** What the user asks of a suite, on one machine or on several. */
@@ -47,7 +47,7 @@ export const initialProgress = (role: Role, request: SuiteRequest): SuiteProgres
  */
 export function casesOfRun({ request, state, results }: SuiteProgress): readonly CaseRow[] {
   const isShortRun = asksForShortRun(request.only);
-  return candidatesOf(state.role, request).filter(
+  return candidateCasesOf(state.role, request).filter(
     (each) => staysInRun(state.role, request, each, state.facts.learnt) || (isShortRun && results.has(each)),
   );
 }
@@ -69,6 +69,6 @@ export function restoreCase(progress: SuiteProgress, { id }: CaseRow, journal?: 
   const recorded = readCaseRecord(progress.state.role, id, journal?.recalled(caseKey(id)));
   if (recorded === undefined) return undefined;
   progress.state.addFacts(recorded.facts);
-  progress.powerCoverage?.recall(journal?.recalled(powerKeyOfCase(id)));
+  progress.powerCoverage?.restoreTotals(journal?.recalled(powerKeyOfCase(id)));
   return recorded.result;
 }

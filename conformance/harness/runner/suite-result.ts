@@ -4,10 +4,10 @@ import type { CaseResult, ConformanceResult, RandomResult } from '../../../prope
 import { asksForShortRun } from '../../../properties/results/short-run.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { ruleNamed } from '../contract/rules.ts';
-import { MISSING_SYNC, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
+import { MISSING_SYNC_TEXT, POWER_LOSS_NOT_TESTED_TEXT } from '../power/coverage.ts';
 import type { Omissions, Summary } from '../role.ts';
 import { rulesBrokenIn } from './case-result.ts';
-import { clausesOf } from './clause-results.ts';
+import { resultsByClause } from './clause-results.ts';
 import type { ScheduleSearchResult } from './search-record.ts';
 import { casesOfRun, type SuiteProgress } from './suite-progress.ts';
 import { sortedRemarks } from './target-facts.ts';
@@ -43,7 +43,7 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
     profile,
     level: request.level,
     ...(isShortRun && { isShortRun }),
-    clauses: clausesOf(finishedCases, [...cases, ...newFailuresOfSearch], (id) => ruleNamed(id, role.rules)),
+    clauses: resultsByClause(finishedCases, [...cases, ...newFailuresOfSearch], (id) => ruleNamed(id, role.rules)),
     cases,
     coverage,
     random,
@@ -51,7 +51,9 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
     ...remarksField(remarks),
     unseen: [
       ...(powerCoverage?.limitations ?? []),
-      ...limitations.flatMap((each) => (each === WITHOUT_POWER_LOSS ? notTestedLinesOfPowerCut(progress) : each)),
+      ...limitations.flatMap((each) =>
+        each === POWER_LOSS_NOT_TESTED_TEXT ? notTestedLinesOfPowerCut(progress) : each,
+      ),
       ...(search?.limitations ?? []),
     ],
     ...(posture === undefined ? {} : { posture }),
@@ -62,7 +64,7 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
 function notTestedLinesOfPowerCut({ powerCoverage, state: { facts } }: SuiteProgress): readonly string[] {
   const hasRemark = facts.remarks.some(({ id }) => id === 'power-not-cut');
   if (powerCoverage !== undefined || facts.hasCutPower || hasRemark) return [];
-  return [facts.whyNoPowerCut === null ? WITHOUT_POWER_LOSS : `${MISSING_SYNC}: ${facts.whyNoPowerCut}`];
+  return [facts.whyNoPowerCut === null ? POWER_LOSS_NOT_TESTED_TEXT : `${MISSING_SYNC_TEXT}: ${facts.whyNoPowerCut}`];
 }
 
 function summaryOfRole(progress: SuiteProgress, cases: readonly CaseResult[]): Summary {

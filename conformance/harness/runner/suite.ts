@@ -16,7 +16,7 @@ import { powerLossFor } from '../power/run.ts';
 import type { TargetBase } from '../process/targets/target.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { belongsToShard } from '../search/driver.ts';
-import { pooled } from '../search/pooled.ts';
+import { mapInWorkerPool } from '../search/pooled.ts';
 import { withinSeconds } from './case-limits.ts';
 import { caseKey, writeCaseRecord } from './case-record.ts';
 import { rulesBrokenIn, skippedCaseResult } from './case-result.ts';
@@ -25,7 +25,7 @@ import type { RunState } from './run-state.ts';
 import { runSearch } from './search.ts';
 import type { ScheduleSearchOptions } from './search-options.ts';
 import { type ScheduleSearchResult, SEARCH_DEFAULTS, type SearchPlan } from './search-record.ts';
-import { candidatesOf } from './selection.ts';
+import { candidateCasesOf } from './selection.ts';
 import {
   casesOfRun,
   initialProgress,
@@ -81,7 +81,7 @@ async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Pr
   const { state, request, results } = progress;
 
   // Every shard runs the first case, because the other cases depend on what it finds out.
-  const [first] = candidatesOf(state.role, request);
+  const [first] = candidateCasesOf(state.role, request);
   if (first === undefined) return;
   results.set(first, await runOrSkip(first, progress, options, null));
   progress.skipReason ??= skipReasonAfter(results.get(first), state.facts);
@@ -106,7 +106,7 @@ export async function runSideBySide(
   const inOrderOfStart = lanes.length === 0 ? cases : longFirst(cases);
   try {
     // `mapInWorkerPool` runs at most `jobs` cases at once. Each of its workers keeps to one lane.
-    await pooled([...inOrderOfStart.entries()], jobs, async ([index, each], worker) => {
+    await mapInWorkerPool([...inOrderOfStart.entries()], jobs, async ([index, each], worker) => {
       const target = lanes[worker % lanes.length] ?? options.target;
       onResult(each, await runOrSkip(each, progress, { ...options, target }, cases.length - index));
     });
@@ -168,8 +168,8 @@ async function runSearchIfAsked(
   // A search that came from the journal has cut no power now, so its coverage comes from there too. Otherwise the coverage is stored.
   if (powerCoverage !== undefined) {
     const key = powerKeyOfSearch(part?.index ?? 1);
-    const wasRestored = powerCoverage.recall(journal?.recalled(key));
-    if (!wasRestored) journal?.keep(key, powerCoverage.takeNews());
+    const wasRestored = powerCoverage.restoreTotals(journal?.recalled(key));
+    if (!wasRestored) journal?.keep(key, powerCoverage.takeUnsavedTotals());
   }
   return result;
 }
@@ -199,7 +199,7 @@ async function restoreOrRun(
   options.onCaseEnd?.(result, preciseTime() - startedAt);
 
   if (belongsInJournal(result.verdict, options)) {
-    if (powerCoverage !== undefined) journal?.keep(powerKeyOfCase(testCase.id), powerCoverage.takeNews());
+    if (powerCoverage !== undefined) journal?.keep(powerKeyOfCase(testCase.id), powerCoverage.takeUnsavedTotals());
     journal?.keep(caseKey(testCase.id), writeCaseRecord({ result, facts: state.facts }));
   }
   return result;

@@ -15,7 +15,7 @@
 import { childOf, type Observation } from '../../../model/observation.ts';
 import { counterpartOf } from '../../../properties/counterpart.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
-import { eventWords } from '../../../properties/event-words.ts';
+import { phraseOfObservation } from '../../../properties/event-words.ts';
 import { lastEvents } from '../../../properties/last-events.ts';
 import { isPropertyId, property } from '../../../properties/registry.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
@@ -110,7 +110,7 @@ function asStep(
   format: TraceFormat,
 ): TimelineEvent {
   const text = format.sentenceOf?.(observation);
-  return text === undefined || text === eventWords(observation) ? event : { ...event, text };
+  return text === undefined || text === phraseOfObservation(observation) ? event : { ...event, text };
 }
 
 const asDetail = ({ isDetail: _, ...event }: TimelineEvent): TimelineEvent => ({ ...event, isDetail: true });

@@ -5,9 +5,9 @@
 import type * as z from 'zod';
 import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import type { ShardPosition } from '../../../sims/run/campaign/parts.ts';
-import { pooled } from './pooled.ts';
+import { mapInWorkerPool } from './pooled.ts';
 
-export interface DriverOptions {
+export interface SearchDriverOptions {
   /** How many schedules run at once. The default is 1. */
   readonly jobs?: number;
   readonly journal?: WorkJournal | undefined;
@@ -25,11 +25,11 @@ export interface JournalSlot<Value> {
 export const belongsToShard = (workNumber: number, shard: ShardPosition | undefined): boolean =>
   shard === undefined || workNumber % shard.of === shard.index - 1;
 
-export class Driver {
+export class SearchDriver {
   readonly jobs: number;
-  private readonly options: DriverOptions;
+  private readonly options: SearchDriverOptions;
 
-  constructor(options: DriverOptions) {
+  constructor(options: SearchDriverOptions) {
     this.options = options;
     this.jobs = options.jobs ?? 1;
   }
@@ -39,10 +39,10 @@ export class Driver {
     items: readonly Item[],
     work: (item: Item) => Promise<Result | undefined>,
   ): Promise<readonly Result[]> {
-    return pooled(items, this.jobs, work);
+    return mapInWorkerPool(items, this.jobs, work);
   }
 
-  isMine(workNumber: number): boolean {
+  isOfThisShard(workNumber: number): boolean {
     return belongsToShard(workNumber, this.options.part);
   }
 
@@ -51,7 +51,7 @@ export class Driver {
   }
 
   /** Does the work unless the journal has its result. A result that is not final is not kept, so a resumed run tries again. */
-  async once<Value, Result extends Value | undefined>(
+  async runUnlessInJournal<Value, Result extends Value | undefined>(
     entry: JournalSlot<Value>,
     work: () => Promise<Result>,
     isFinal: (value: Value) => boolean = () => true,

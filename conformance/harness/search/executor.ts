@@ -16,7 +16,7 @@ export interface FaultExchange<Fault> {
 export type ExchangeStep = keyof FaultExchange<unknown>;
 
 /** Returns the steps of a fault in their order. A party on a virtual clock takes them one by one, since it waits by moving the clock. */
-export function stepsOf({ effect, delay, kills, reply }: CallFault<string>): readonly ExchangeStep[] {
+export function exchangeStepsOf({ effect, delay, kills, reply }: CallFault<string>): readonly ExchangeStep[] {
   const only = (isSo: boolean, step: ExchangeStep): readonly ExchangeStep[] => (isSo ? [step] : []);
   return [
     ...only(delay === 'request', 'wait'),
@@ -28,9 +28,9 @@ export function stepsOf({ effect, delay, kills, reply }: CallFault<string>): rea
   ];
 }
 
-export async function execute<Fault extends CallFault<string>>(
+export async function executeFault<Fault extends CallFault<string>>(
   fault: Fault,
   exchange: FaultExchange<Fault>,
 ): Promise<void> {
-  for (const step of stepsOf(fault)) await exchange[step](fault);
+  for (const step of exchangeStepsOf(fault)) await exchange[step](fault);
 }

@@ -52,7 +52,7 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
   /** The real time for shrinking one failure, if each run takes seconds. The default is 20 s. */
   readonly shrinkingMs?: number;
   /** How to read the old format. Only a role whose schedules release 0.1.0 has saved has this field. */
-  readonly version1?: Version1<Scenario, unknown>;
+  readonly version1?: ScheduleFormatV1<Scenario, unknown>;
   /** A few small scenarios, which get about half of all schedules. The list has only scenarios that the target supports. */
   baseScenarios(learnt: Learnt): readonly Scenario[];
   /** An unusual scenario that the target supports. */
@@ -83,7 +83,7 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
 export type AnyGenerator = ScheduleGenerator<unknown, CaseRow, object>;
 
 /** Version 1 of a saved schedule is a list of steps. */
-export interface Version1<Scenario, Step> {
+export interface ScheduleFormatV1<Scenario, Step> {
   readonly step: z.ZodType<Step>;
   scenarioOf(steps: readonly Step[]): Scenario;
   describe(step: Step): ScheduleStep;

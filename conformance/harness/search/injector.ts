@@ -2,7 +2,7 @@
 import type { FaultName, FaultSchedule, Injection } from './faults.ts';
 
 /** A moment of a run at which a fault can be injected. */
-export interface Point<Name extends string = FaultName> {
+export interface InjectionPoint<Name extends string = FaultName> {
   /** The call and the number of its try, such as `post#2`. It is the same in every run that gets this far. */
   readonly id: string;
   /** The name of the call, such as `post`, which is the same for all its tries. */
@@ -13,7 +13,7 @@ export interface Point<Name extends string = FaultName> {
 }
 
 export class Injector<Known extends string = FaultName> {
-  readonly points: Point<Known>[] = [];
+  readonly points: InjectionPoint<Known>[] = [];
   /** For each injected fault, the index of its point. */
   readonly injectedAt: number[] = [];
   /** The injected faults, which are the schedule that repeats this run. */

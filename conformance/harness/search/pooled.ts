@@ -4,7 +4,7 @@
  * Returns the results that are not undefined, in the order of the items. After an error no further item begins, and the first error is thrown once all workers
  * have stopped. `work` also gets the number of its worker, from 0.
  */
-export async function pooled<Item, Result>(
+export async function mapInWorkerPool<Item, Result>(
   items: readonly Item[],
   jobs: number,
   work: (item: Item, worker: number) => Promise<Result | undefined>,

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
-import { problemsOf } from '../../../model/json/schema-problems.ts';
+import { problemsOfZodIssues } from '../../../model/json/schema-problems.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { isObject } from '../../io/values.ts';
 import { POWER_FAULTS } from '../power/faults.ts';
@@ -29,7 +29,7 @@ export interface SavedSchedule extends Schedule {
 }
 
 /** A role that has a search. */
-export interface Searchable {
+export interface SearchableRole {
   readonly name: string;
   readonly generator: AnyGenerator;
 }
@@ -41,7 +41,7 @@ export const scheduleId = (role: string, content: object): string =>
   `${role}-${actDigest(JSON.parse(JSON.stringify(content))).slice('sha256:'.length, 'sha256:'.length + 10)}`;
 
 /** Version 1 had a list of steps in place of a scenario, and is read as the scenario that has these steps. */
-export function savedSchema({ name, generator }: Searchable): z.ZodType<SavedSchedule> {
+export function savedScheduleSchema({ name, generator }: SearchableRole): z.ZodType<SavedSchedule> {
   const { scenario, faults, givenFaults, version1 } = generator;
   const common = {
     format: z.literal(formatOf(name)),
@@ -71,13 +71,15 @@ export function savedSchema({ name, generator }: Searchable): z.ZodType<SavedSch
     );
 }
 
-export function readSchedule(role: Searchable, value: unknown): Parsed<SavedSchedule> {
-  const result = savedSchema(role).safeParse(value);
-  return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, value) };
+export function readSchedule(role: SearchableRole, value: unknown): Parsed<SavedSchedule> {
+  const result = savedScheduleSchema(role).safeParse(value);
+  return result.success
+    ? parsed(result.data)
+    : { ok: false, problems: problemsOfZodIssues(result.error.issues, value) };
 }
 
 /** Reads a schedule that a test gives in code. Such a schedule needs only its scenario and its steps. */
-export function readGivenSchedule(role: Searchable, given: Schedule | NamedSchedule): Parsed<SavedSchedule> {
+export function readGivenSchedule(role: SearchableRole, given: Schedule | NamedSchedule): Parsed<SavedSchedule> {
   const content = (isObject(given) && 'schedule' in given ? given.schedule : undefined) ?? given;
   return readSchedule(role, { format: formatOf(role.name), version: 2, target: '', breaks: [], ...content });
 }

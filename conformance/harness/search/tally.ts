@@ -44,7 +44,7 @@ export const searchSizeSchema = z.object({
 export type SearchSize = z.infer<typeof searchSizeSchema>;
 
 /** Why a search could not go on, and who is to blame for that. A result has it in the field `stuck`. */
-export type Blocker = NonNullable<RandomResult['stuck']>;
+export type SearchBlocker = NonNullable<RandomResult['stuck']>;
 
 /** A failing schedule is slow to run. So the search also ends after this many failing schedules for each wanted label, whatever their labels. */
 const FAILING_RUNS_PER_LABEL = { onVirtualClock: 8, inRealTime: 2 } as const;
@@ -65,7 +65,7 @@ export class Tally {
   private readonly maxLabels: number;
   /** Failures with these labels are reported, but do not end the search. */
   private readonly knownRules: ReadonlySet<string>;
-  private blocker: Blocker | null = null;
+  private blocker: SearchBlocker | null = null;
   private readonly failingRunsByLabel = new Map<string, number>();
   private readonly remarksByPattern = new Map<string, Remark>();
   /** At index n, how many schedules with n faults have passed or failed. */
@@ -100,7 +100,7 @@ export class Tally {
   }
 
   /** Ends the search for a reason that no schedule has shown, such as a target that does not start. */
-  block(blocker: Blocker): void {
+  block(blocker: SearchBlocker): void {
     this.blocker = blocker;
   }
 
@@ -157,7 +157,7 @@ export class Tally {
     // A shard may have got few schedules or none, so only the merge can say whether the search has shown enough.
     const mayBeInconclusive = this.failures.length === 0 && !isShard;
     const why = mayBeInconclusive ? this.whyInconclusive(runs) : null;
-    const stuck: Blocker | null = this.blocker ?? (why === null ? null : { fault: 'limit', why });
+    const stuck: SearchBlocker | null = this.blocker ?? (why === null ? null : { fault: 'limit', why });
     const hasEndedByBudget = stuck === null && !isShard && !this.isOver;
     const runsLeftOut = hasEndedByBudget ? (this.size.runs ?? 0) - this.finished : 0;
     return {

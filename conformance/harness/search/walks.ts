@@ -5,23 +5,23 @@
  */
 import { Dice } from './dice.ts';
 import { type FaultKind, type FaultSchedule, type Injection, scheduleText } from './faults.ts';
-import type { Point } from './injector.ts';
+import type { InjectionPoint } from './injector.ts';
 
 /** The calls of a run that has passed, and in which all its faults were injected. */
 export interface RunCalls {
-  readonly points: readonly Point<string>[];
+  readonly points: readonly InjectionPoint<string>[];
   /** For each fault of the run, the index of its point. */
   readonly injectedAt: readonly number[];
 }
 
 /** A base scenario with the faults that a walk has chosen so far. */
-export interface Branch {
+export interface WalkBranch {
   /** The index of the base scenario. */
   readonly base: number;
   readonly steps: FaultSchedule<string>;
 }
 
-export const branchText = ({ base, steps }: Branch): string => `${base}: ${scheduleText(steps)}`;
+export const walkBranchText = ({ base, steps }: WalkBranch): string => `${base}: ${scheduleText(steps)}`;
 
 /** The factors on the weight of a further fault. Programs go wrong most often while they deal with the fault before. */
 const FAVOUR = {
@@ -36,12 +36,12 @@ const NEAR_CALLS = 2;
 /** Calls that differ only in digits, such as "s1 charge" and "s2 charge", are of one kind. */
 const kindOfCall = (call: string): string => call.replace(/\d+/g, '');
 
-const injectionsAt = ({ id, faults }: Point<string>): readonly Injection<string>[] =>
+const injectionsAt = ({ id, faults }: InjectionPoint<string>): readonly Injection<string>[] =>
   faults.map((fault) => ({ at: id, fault }));
 
 export class Walks {
   /** Every single fault of every base scenario, in the order in which walks begin with them. */
-  private readonly starts: readonly Branch[];
+  private readonly starts: readonly WalkBranch[];
   /** For each base scenario, the ids of the points that its run without faults has. */
   private readonly usualPoints: readonly ReadonlySet<string>[];
   private readonly faultKinds: Readonly<Record<string, FaultKind>>;
@@ -63,7 +63,7 @@ export class Walks {
    * Returns where a walk begins, or undefined if no base scenario has a call. If there are more walks than single faults, the list begins
    * again, and `earlierWalks` says how many walks have begun at the same fault before.
    */
-  start(walk: number): { readonly branch: Branch; readonly earlierWalks: number } | undefined {
+  start(walk: number): { readonly branch: WalkBranch; readonly earlierWalks: number } | undefined {
     const branch = this.starts[walk % this.starts.length];
     return branch && { branch, earlierWalks: Math.floor(walk / this.starts.length) };
   }
@@ -72,12 +72,12 @@ export class Walks {
    * Returns the branch with one more fault, at a call after its last one. The possible faults are put into a seeded order, and `choice` is
    * an index into that order. Returns undefined if there are not so many.
    */
-  next(branch: Branch, { points, injectedAt }: RunCalls, choice: number): Branch | undefined {
+  next(branch: WalkBranch, { points, injectedAt }: RunCalls, choice: number): WalkBranch | undefined {
     const laterPoints = points.slice((injectedAt.at(-1) ?? -1) + 1);
     const candidates = laterPoints.flatMap((point, distance) =>
       injectionsAt(point).map((injection) => ({ injection, distance })),
     );
-    const chosen = this.weightedShuffle(branchText(branch), candidates, ({ injection, distance }) => {
+    const chosen = this.weightedShuffle(walkBranchText(branch), candidates, ({ injection, distance }) => {
       const isUsual = this.usualPoints[branch.base]?.has(injection.at) === true;
       const kills = this.faultKinds[injection.fault]?.kills === true;
       const favour =
@@ -88,7 +88,7 @@ export class Walks {
   }
 
   /** Orders the single faults in rounds, so that each fault is tried at each kind of call before any is tried there twice. */
-  private orderSingleFaults(callsByBase: readonly (RunCalls | undefined)[]): readonly Branch[] {
+  private orderSingleFaults(callsByBase: readonly (RunCalls | undefined)[]): readonly WalkBranch[] {
     const singles = callsByBase.flatMap((calls, base) =>
       (calls?.points ?? []).flatMap((point) => injectionsAt(point).map((injection) => ({ base, point, injection }))),
     );

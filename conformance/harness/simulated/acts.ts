@@ -16,7 +16,7 @@ interface EdgeCase {
 const nested = (depth: number): JsonValue =>
   depth === 0 ? { end: [] } : depth % 2 === 0 ? [nested(depth - 1)] : { in: nested(depth - 1) };
 
-export const DIFFICULTIES: readonly EdgeCase[] = [
+export const JSON_EDGE_CASES: readonly EdgeCase[] = [
   {
     what: 'spaces and line ends',
     members: { note: '  as it stands \t', lines: 'one\r\ntwo\n', wide: '\u00a0thin\u2009\ufeff' },
@@ -127,9 +127,9 @@ export const payment = (composite: number, index: number): Act => ({
 export const falseHintOf = (act: Act): Act => ({ ...act, destination: { account: 'of the hint' } });
 
 /** Returns a payment with the edge case at the index `edgeCase`. The index wraps around at the end of the list. */
-export const difficultPayment = (composite: number, index: number, edgeCase: number): Act => ({
+export const paymentWithEdgeCase = (composite: number, index: number, edgeCase: number): Act => ({
   ...payment(composite, index),
-  ...DIFFICULTIES[edgeCase % DIFFICULTIES.length]?.members,
+  ...JSON_EDGE_CASES[edgeCase % JSON_EDGE_CASES.length]?.members,
 });
 
 /** Hashes a case's name to the index of its first edge case. So that index is the same in every run of the case, and differs between cases. */

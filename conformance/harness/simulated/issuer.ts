@@ -4,7 +4,7 @@ import { type HandleClaims, signHandle } from '../../../model/composite/handle.t
 import type { ExecutionHandle } from '../../../model/composite/handle-format.ts';
 import { type SigningKey, signatureOf } from '../../../model/json/signature.ts';
 import type { Decision } from '../../../model/names.ts';
-import { type Act, difficultPayment, falseHintOf, payment } from './acts.ts';
+import { type Act, falseHintOf, payment, paymentWithEdgeCase } from './acts.ts';
 import { type Algorithm, type KeyRing, keyRing } from './keys.ts';
 
 export interface IssuedChild {
@@ -139,7 +139,7 @@ export class Issuer {
     const { firstEdgeCase } = this;
     return firstEdgeCase === null
       ? payment(composite, index)
-      : difficultPayment(composite, index, firstEdgeCase + composite + index);
+      : paymentWithEdgeCase(composite, index, firstEdgeCase + composite + index);
   }
 
   /** Returns a hint that differs from the act, so that a sink which believes hints is found out. See `firstEdgeCase`. */

@@ -16,7 +16,7 @@ export interface KeyRing {
   readonly ped: SigningKey;
   readonly log: SigningKey;
   /** A key that the target is never told of, for signatures that it must refuse. */
-  readonly stranger: SigningKey;
+  readonly untrustedKey: SigningKey;
 }
 
 export const ALGORITHMS = ['HS256', 'Ed25519'] as const;
@@ -43,12 +43,12 @@ const RINGS: Readonly<Record<Algorithm, KeyRing>> = {
   HS256: {
     ped: hs256('ped-1', 'ped', 'composite-finality ped'),
     log: hs256('log-1', 'log', 'composite-finality log'),
-    stranger: hs256('stranger', 'ped', 'somebody else'),
+    untrustedKey: hs256('stranger', 'ped', 'somebody else'),
   },
   Ed25519: {
     ped: ed25519('ped-2', 'ped', 'composite-finality ped'),
     log: ed25519('log-2', 'log', 'composite-finality log'),
-    stranger: ed25519('stranger-2', 'ped', 'somebody else'),
+    untrustedKey: ed25519('stranger-2', 'ped', 'somebody else'),
   },
 };
 

@@ -34,7 +34,7 @@ interface Remembered {
 }
 
 /** `new` has made an effect, and `known` has made none. `key taken` says that the key was used with another payload. A `final` refusal is permanent. */
-export type Posted =
+export type PostOutcome =
   | {
       readonly kind: 'new' | 'known';
       readonly answer: { readonly accepted: boolean; readonly providerReference?: string; readonly final?: boolean };
@@ -78,7 +78,7 @@ export class Provider {
     readonly act: object;
     readonly idempotencyKey: string;
     readonly at: number;
-  }): Posted {
+  }): PostOutcome {
     const { act, idempotencyKey, at, ...about } = post;
     const digest = actDigest(act);
     const payload = `${about.compositeId}\n${about.childId}\n${digest}`;
@@ -137,7 +137,7 @@ export class Provider {
   }
 
   /** Adds an effect that was made elsewhere, and that a probe or the target has reported. */
-  note(
+  addReportedEffect(
     effect: Pick<PostedEffect, 'compositeId' | 'childId' | 'actDigest'>,
     handleId: string,
     at: number,

@@ -4,7 +4,7 @@
  */
 
 import type { Decision } from '../../../model/names.ts';
-import { memberAt } from '../../io/values.ts';
+import { valueAtFieldPath } from '../../io/values.ts';
 import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
 import {
   HARNESS_METHODS,
@@ -12,8 +12,8 @@ import {
   type HarnessParams,
   isHarnessMethod,
 } from '../../kit/contract/harness-methods.ts';
-import { readMessage } from '../../kit/contract/read-as.ts';
-import type { Served } from '../process/wire/peer.ts';
+import { parseMessageIgnoringNulls } from '../../kit/contract/read-as.ts';
+import type { ServedResponse } from '../process/wire/peer.ts';
 import { DecisionLog, type Register } from './decision-log.ts';
 import type { IssuedChild } from './issuer.ts';
 import { Provider } from './provider.ts';
@@ -65,7 +65,7 @@ const isLogCall = (call: Call): call is LogCall => call.method === 'log.read' ||
 
 /** Returns a string field that only some methods have. */
 function fieldOfCall({ params }: Call, name: 'compositeId' | 'handleId' | 'reservationId'): string | undefined {
-  const value = memberAt(params, [name]);
+  const value = valueAtFieldPath(params, [name]);
   return typeof value === 'string' ? value : undefined;
 }
 
@@ -91,7 +91,7 @@ const WITHOUT_VALUE: RpcError = {
 };
 
 /** The decisions that the target may write to the log. `why` is the message with which any other write is refused. */
-export interface Rights {
+export interface LogWriteRights {
   readonly writes: readonly Decision[];
   readonly why: string;
 }
@@ -109,19 +109,19 @@ export class Service {
     scripted: ScriptedFault | undefined,
   ) => ScriptedFault | undefined = (_, __, fault) => fault;
   private readonly listener: TraceListener;
-  private readonly rights: Rights;
+  private readonly rights: LogWriteRights;
 
-  constructor(listener: TraceListener, rights: Rights) {
+  constructor(listener: TraceListener, rights: LogWriteRights) {
     this.listener = listener;
     this.rights = rights;
   }
 
-  serve(method: string, given: unknown): Served | Promise<Served> {
+  serve(method: string, given: unknown): ServedResponse | Promise<ServedResponse> {
     if (!isHarnessMethod(method)) {
       this.listener.reportAnomaly(`a call of "${method}", which the contract does not have`);
       return { kind: 'error', error: { code: ERROR_CODES.methodNotFound, message: `no method "${method}"` } };
     }
-    const read = readMessage<object>(HARNESS_METHODS[method].params, given);
+    const read = parseMessageIgnoringNulls<object>(HARNESS_METHODS[method].params, given);
     if (!read.success) {
       const [issue] = read.error.issues;
       const why = `${issue?.path.join('/') ?? ''}: ${issue?.message ?? 'not as the contract says'}`;
@@ -159,7 +159,7 @@ export class Service {
     return this.childByHandle(fieldOfCall(call, 'handleId') ?? reservation?.handleId)?.compositeId;
   }
 
-  private respond(call: Call, fault: ScriptedFault | undefined): Served {
+  private respond(call: Call, fault: ScriptedFault | undefined): ServedResponse {
     const behaviour = fault?.behaviour;
     if (isLogCall(call)) this.reportLogCall(call);
     if (call.method === 'world.post') this.provider.noteKey(call.params);
@@ -195,7 +195,7 @@ export class Service {
     }
   }
 
-  private fail(call: Call, error: RpcError): Served {
+  private fail(call: Call, error: RpcError): ServedResponse {
     this.reportLogResponse(call, 'unknown');
     return { kind: 'error', error };
   }
@@ -206,7 +206,7 @@ export class Service {
     if (child !== undefined) this.listener.unconfirmed(child);
   }
 
-  private applyAndReply(call: Call): Served {
+  private applyAndReply(call: Call): ServedResponse {
     const applied = this.apply(call);
     if (applied.kind === 'result' && applied.log !== undefined)
       this.reportLogResponse(call, applied.log.outcome, applied.log.value);
@@ -214,7 +214,7 @@ export class Service {
   }
 
   /** Kills the target when the call arrives, when the call has taken effect, or when the reply has been sent. */
-  private crash(call: Call, at: 'call' | 'effect' | 'reply'): Served {
+  private crash(call: Call, at: 'call' | 'effect' | 'reply'): ServedResponse {
     if (at === 'reply') {
       const reply = this.applyAndReply(call);
       if (reply.kind === 'result') return { ...reply, after: () => this.listener.killTarget() };
@@ -227,9 +227,9 @@ export class Service {
   }
 
   /** The log responds with `result` instead of what it holds, such as a retired decision, another register, or an unknown value. */
-  private respondWith(call: Call, result: object): Served {
+  private respondWith(call: Call, result: object): ServedResponse {
     if (!isLogCall(call)) return { kind: 'result', result };
-    const field = (name: string): unknown => memberAt(result, [name]);
+    const field = (name: string): unknown => valueAtFieldPath(result, [name]);
     const ownId = this.log.register(call.params.compositeId, call.params.compositeDigest).id;
     const value = field('value') === 'RETIRED' ? field('retiredValue') : field('value');
     const isOwnRegister = (field('registerId') ?? ownId) === ownId;
@@ -241,7 +241,7 @@ export class Service {
     return { kind: 'result', result: { registerId: ownId, ...result } };
   }
 
-  private refuse(call: Call, final: boolean): Served {
+  private refuse(call: Call, final: boolean): ServedResponse {
     if (call.method === 'world.post' && final) {
       const { idempotencyKey, act, ...about } = call.params;
       this.provider.refusePermanently(idempotencyKey, act, about);

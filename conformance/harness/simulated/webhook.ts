@@ -4,7 +4,7 @@
  */
 import { timeoutSignal } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import { post, reasonOf } from '../../io/http-request.ts';
+import { httpPostJson, reasonOfFetchError } from '../../io/http-request.ts';
 
 const ATTEMPTS = 3;
 const TIMEOUT_MS = 10_000;
@@ -13,11 +13,11 @@ export async function postWebhook(url: string, event: object): Promise<void> {
   let why = '';
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     try {
-      const { status } = await post(url, event, { signal: timeoutSignal(TIMEOUT_MS) });
+      const { status } = await httpPostJson(url, event, { signal: timeoutSignal(TIMEOUT_MS) });
       if (status < 300) return;
       why = `HTTP ${status}`;
     } catch (error) {
-      why = reasonOf(error);
+      why = reasonOfFetchError(error);
     }
   }
   throw new CouldNotRun('adapter', `its webhook URL ${url} takes no event: ${why}`);

@@ -7,7 +7,7 @@
  * | a string that mixes letters and digits | `connect('shop', 'hunter2')` | `connect('shop', '***')` |
  * | a word for a credential, and any string of one word | `auth=('shop', 'swordfish')` | `auth=('***', '***')` |
  */
-import { HIDDEN } from '../../../model/secret-forms.ts';
+import { SECRET_MASK } from '../../../model/secret-forms.ts';
 
 const LONG_RUN = /[A-Za-z\d+/=]{20,}/g;
 /** A long name in the code has fewer digits. */
@@ -36,12 +36,12 @@ function withoutSecretStrings(code: string, isOfCredential: boolean): string {
     if (/\s/.test(text)) return `${quote}${withoutSecretStrings(text, isOfCredential)}${quote}`;
     const isName = ENDS_NAME.test(code.slice(at + whole.length));
     const mayBeSecret = (isOfCredential && !isName) || LETTERS_AND_DIGITS.test(text);
-    return mayBeSecret && !NO_CREDENTIAL.test(text) ? `${quote}${HIDDEN}${quote}` : whole;
+    return mayBeSecret && !NO_CREDENTIAL.test(text) ? `${quote}${SECRET_MASK}${quote}` : whole;
   });
 }
 
 /** `lineBefore` may have the name of a credential whose value is in this line. */
 export function withoutCredentials(line: string, lineBefore = ''): string {
   const isOfCredential = namesCredential(line) || (namesCredential(lineBefore) && CONTINUES.test(lineBefore));
-  return withoutSecretStrings(line, isOfCredential).replace(LONG_RUN, (run) => (looksLikeKey(run) ? HIDDEN : run));
+  return withoutSecretStrings(line, isOfCredential).replace(LONG_RUN, (run) => (looksLikeKey(run) ? SECRET_MASK : run));
 }

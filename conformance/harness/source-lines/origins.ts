@@ -4,7 +4,7 @@
  * stack that has made it, and the one of them that was running then. The *origin* is the first stack in that chain with a line of the user.
  */
 import { type AsyncHook, createHook, executionAsyncResource } from 'node:async_hooks';
-import { ownFramesIn } from '../../io/thrown.ts';
+import { userFramesIn } from '../../io/thrown.ts';
 import { type Frame, MOST_FRAMES } from './entries.ts';
 
 /** One stack in the chain. `parent` is the link of the promise, tick or timer that was running when this one was made. */
@@ -46,9 +46,9 @@ export class Origins {
       if (link.isShared && !isOpening) return undefined;
       const stack = String(link.stack);
       const handsOnAt = stack.search(HANDS_CONNECTION_ON);
-      if (handsOnAt !== -1 && ownFramesIn(stack.slice(0, handsOnAt)).length === 0) return undefined;
-      /** `ownFramesIn` returns the frames of a stack that lie in the user's files, the innermost first. */
-      const frames = ownFramesIn(stack);
+      if (handsOnAt !== -1 && userFramesIn(stack.slice(0, handsOnAt)).length === 0) return undefined;
+      /** `userFramesIn` returns the frames of a stack that lie in the user's files, the innermost first. */
+      const frames = userFramesIn(stack);
       /** A frame that only awaits may lie far outside of the line that has made the call. */
       if (frames[0]?.isAwaiting === false)
         return frames.slice(0, MOST_FRAMES).map(({ file, line, column }) => ({ file, line, column }));

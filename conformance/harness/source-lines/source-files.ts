@@ -1,12 +1,12 @@
 /**
- * Finds the line of an SQL statement in the user's files without a traced process, and reads the code around a line for a report. `attempt` returns
+ * Finds the line of an SQL statement in the user's files without a traced process, and reads the code around a line for a report. `undefinedIfThrows` returns
  * undefined if its function throws, so a file that cannot be read is skipped.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
-import { decoded } from '../../../model/lenient.ts';
-import { attempt } from '../../io/launch/tree.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
+import { undefinedIfThrows } from '../../io/launch/tree.ts';
 import { withoutCredentials } from './credentials.ts';
 import type { Frame } from './entries.ts';
 
@@ -23,8 +23,8 @@ const LONGEST_LINE = 400;
 const PLACE_IN_COMMENT = /\/\*(?:(?!\*\/).)*?\b(?:file|source_location|line)(?:='|:)([^',]+?):(\d+)/s;
 
 function codeIn(file: string): string | undefined {
-  const isCode = CODE.test(extname(file)) && (attempt(() => statSync(file).size) ?? Infinity) <= LARGEST_FILE;
-  return isCode ? attempt(() => readFileSync(file, 'utf8')) : undefined;
+  const isCode = CODE.test(extname(file)) && (undefinedIfThrows(() => statSync(file).size) ?? Infinity) <= LARGEST_FILE;
+  return isCode ? undefinedIfThrows(() => readFileSync(file, 'utf8')) : undefined;
 }
 
 /** Returns the lines around this one without their credentials, unless its file has no such line. */
@@ -52,7 +52,7 @@ export class SourceFiles {
 
   private namedInComment(statement: string): Frame | undefined {
     const comment = statement.match(/\/\*.*?\*\//gs)?.at(-1) ?? '';
-    const [, path, line] = PLACE_IN_COMMENT.exec(decoded(comment)) ?? [];
+    const [, path, line] = PLACE_IN_COMMENT.exec(decodeUrlPart(comment)) ?? [];
     const frame = path === undefined ? undefined : { file: resolve(this.folder, path), line: Number(line) };
     return frame !== undefined && frame.line > 0 && linesAround(frame) !== undefined ? frame : undefined;
   }
@@ -75,7 +75,7 @@ export class SourceFiles {
   /** With too many files, nothing is searched, since a text could stand a second time in one that was left out. */
   private readTracked(): ReadonlyMap<string, string> {
     const options = { cwd: this.folder, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 } as const;
-    const listed = attempt(() => execFileSync('git', ['ls-files', '-z'], options))?.split('\0') ?? [];
+    const listed = undefinedIfThrows(() => execFileSync('git', ['ls-files', '-z'], options))?.split('\0') ?? [];
     const files = listed.filter((name) => CODE.test(extname(name))).map((name) => resolve(this.folder, name));
     return new Map(files.length > MOST_FILES ? [] : files.map((file) => [file, codeIn(file) ?? '']));
   }

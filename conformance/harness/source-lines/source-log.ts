@@ -6,10 +6,10 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { closeSync, copyFileSync, mkdtempSync, openSync, readSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { attempt } from '../../io/launch/tree.ts';
-import { builtFile, IS_SOURCE, packaged } from '../../io/package-files.ts';
+import { undefinedIfThrows } from '../../io/launch/tree.ts';
+import { builtFile, IS_SOURCE, pathInPackage } from '../../io/package-files.ts';
 import { withPreload } from '../fence/node-starts.ts';
-import { ownScript } from '../process/targets/own-program.ts';
+import { scriptOfPackage } from '../process/targets/own-program.ts';
 import { type Frame, LOG_VARIABLE, type SendEntry, type SourceLogEntry, type SqliteEntry } from './entries.ts';
 import { NodeTracer } from './node-tracer.ts';
 
@@ -40,13 +40,13 @@ export class SourceLog {
     this.path = join(this.folder, 'log');
     this.descriptor = openSync(this.path, 'w+');
     /** `IS_SOURCE` is true if the harness runs from its sources, and false in the built package. */
-    const script = IS_SOURCE ? packaged(`${SOURCES}/${PYTHON_SCRIPT}`) : builtFile(PYTHON_SCRIPT);
+    const script = IS_SOURCE ? pathInPackage(`${SOURCES}/${PYTHON_SCRIPT}`) : builtFile(PYTHON_SCRIPT);
     copyFileSync(script, join(this.folder, PYTHON_SCRIPT));
   }
 
   /** Returns these environment variables, extended by those that trace a process of Node or Python. */
   readonly tracing = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => {
-    nodeScript ??= ownScript(`${SOURCES}/preload.ts`, 'source-lines');
+    nodeScript ??= scriptOfPackage(`${SOURCES}/preload.ts`, 'source-lines');
     const PYTHONPATH = [this.folder, ...(env.PYTHONPATH ? [env.PYTHONPATH] : [])].join(delimiter);
     return { ...withPreload(env, nodeScript), PYTHONPATH, [LOG_VARIABLE]: this.path };
   };
@@ -92,7 +92,7 @@ export class SourceLog {
     for (let size = readMore(); size > 0; size = readMore()) {
       const lines = (this.rest + this.decoder.write(this.buffer.subarray(0, size))).split('\n');
       this.rest = lines.pop() ?? '';
-      for (const line of lines) this.take(attempt((): SourceLogEntry => JSON.parse(line)));
+      for (const line of lines) this.take(undefinedIfThrows((): SourceLogEntry => JSON.parse(line)));
     }
   }
 

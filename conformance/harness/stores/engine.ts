@@ -8,7 +8,7 @@ import type { Process } from '../../io/launch/process.ts';
 import type { StatementResponse } from '../events/events.ts';
 import type { StatementValues } from './values.ts';
 
-export interface Account {
+export interface DatabaseAccount {
   readonly address: { readonly path: string } | { readonly host: string; readonly port: number };
   readonly user: string;
   readonly password: string;
@@ -18,7 +18,7 @@ export interface Account {
 }
 
 /** A connection of the harness itself. */
-export interface Link {
+export interface HarnessConnection {
   rows(sql: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
   close(): Promise<void>;
   /** After this call, the connection no longer keeps this process alive. */
@@ -49,7 +49,7 @@ export interface Statement {
 }
 
 /** Watches one connection to a server that has other databases. */
-export interface Guard {
+export interface StatementGuard {
   loggedIn(user: string): void;
   /** Returns why the statement must not reach the server, or undefined if it may. The reason has no quotation marks, so it can go into SQL. */
   refusalOf(text: string): string | undefined;
@@ -61,7 +61,7 @@ export interface Guard {
 export interface ProxiedConnection {
   readonly near: Socket;
   readonly far: Socket;
-  readonly guard?: Guard | undefined;
+  readonly guard?: StatementGuard | undefined;
   /** If set, the program is logged in as this user, who has no password, whichever login the program gives. */
   readonly user?: string | undefined;
   /** Gets the name of the database that the program asks for, and returns the name of the one that the program gets. */
@@ -97,14 +97,14 @@ interface ServerControl {
   start(
     workspace: ServerWorkspace,
     acceptsAnyLogin?: boolean,
-  ): Promise<{ readonly server: Process; readonly account: Account }>;
+  ): Promise<{ readonly server: Process; readonly account: DatabaseAccount }>;
   /** Starts a server with all the data, logins and settings that a running server of the harness has. `original` administers that server. */
-  startCopy?(workspace: ServerWorkspace, original: Account): ReturnType<ServerControl['start']>;
+  startCopy?(workspace: ServerWorkspace, original: DatabaseAccount): ReturnType<ServerControl['start']>;
   /** A query that has a row if a copy would lack something of the connection's database: some of its rows, or a client such as a worker. */
-  readonly lostInCopy?: string;
+  readonly uncopyableStateQuery?: string;
   /** The signal that ends the server at once, but still lets it give back shared memory and the like. */
   readonly stopSignal: NodeJS.Signals;
-  connect(account: Account, database: string | undefined): Promise<Link>;
+  connect(account: DatabaseAccount, database: string | undefined): Promise<HarnessConnection>;
   /** Returns the Unix socket that a path in a URL stands for. For PostgreSQL, `/run/pg` and 5432 give `/run/pg/.s.PGSQL.5432`. */
   socketAt(path: string, port: number): string;
 }
@@ -118,9 +118,9 @@ interface Administration {
   /** Lists the logins that have rights beyond the databases of the harness, and so must not be dropped. */
   readonly loginsInUse: string;
   /** Lists the logins that `markLoginAsMadeBySetup` has marked. */
-  readonly loginsOfSetups: string;
+  readonly loginsMadeBySetup: string;
   /** Marks a login as made by the user's `setup` command, so that the setup of a later run may drop it and make it again. */
-  markAsOfSetup(admin: Link, user: string): Promise<void>;
+  markLoginAsMadeBySetup(admin: HarnessConnection, user: string): Promise<void>;
   /** These queries list all that a run must leave as it is. Each name is a phrase for a message, such as `the login app`. */
   readonly inventoryQueries: readonly string[];
   /** Returns the statement by which a connection announces that the databases with this prefix belong to a run that is still alive. */
@@ -128,10 +128,10 @@ interface Administration {
   /** Returns a query that has a row while such a connection exists. Without a row, those databases are leftovers, and can be dropped. */
   claims(prefix: string): string;
   /** Adds a login for one run. It has rights only on the databases that are made for it, whose names begin with its own. */
-  addLogin(admin: Link, login: Account): Promise<void>;
-  dropLogin(admin: Link, user: string): Promise<void>;
+  addLogin(admin: HarnessConnection, login: DatabaseAccount): Promise<void>;
+  dropLogin(admin: HarnessConnection, user: string): Promise<void>;
   /** The codes of the errors for a missing right. */
-  readonly denials: readonly string[];
+  readonly accessDeniedCodes: readonly string[];
 }
 
 /** Gives each run of the program a database in the state that the setup has left. */
@@ -139,17 +139,23 @@ interface Copying {
   /** Returns the statement that makes an empty database. */
   creation(name: string, owner: string | undefined): string;
   /** Makes the database `name` as a copy of the database `template`, which `account` has filled. */
-  copy(admin: Link, template: string, name: string, account: Account): Promise<void>;
+  copy(admin: HarnessConnection, template: string, name: string, account: DatabaseAccount): Promise<void>;
   /** Like `copy`, for a database that has connections, on a server of the harness. An engine without this method can use `copy` for that. */
-  copyInUse?(admin: Link, original: string, name: string, account: Account, workspace: ServerWorkspace): Promise<void>;
+  copyInUse?(
+    admin: HarnessConnection,
+    original: string,
+    name: string,
+    account: DatabaseAccount,
+    workspace: ServerWorkspace,
+  ): Promise<void>;
   /** Drops a database, also while it has connections. */
-  drop(admin: Link, name: string): Promise<void>;
+  drop(admin: HarnessConnection, name: string): Promise<void>;
   /** Returns the quoted names of the tables in the link's database. */
-  tables(link: Link): Promise<readonly string[]>;
+  tables(link: HarnessConnection): Promise<readonly string[]>;
   /** Returns a checksum of the rows of each table, by its quoted name. It shows which tables a run has changed. */
-  checksums(link: Link): Promise<ReadonlyMap<string, string>>;
+  checksums(link: HarnessConnection): Promise<ReadonlyMap<string, string>>;
   /** Inserts all rows of the table `from` into the table `to`, without the columns that the server computes. */
-  copyRows(link: Link, from: string, to: string): Promise<void>;
+  copyRows(link: HarnessConnection, from: string, to: string): Promise<void>;
   /** The statements after which a connection checks no foreign keys, so it can write rows in any order, and waits only a second for a lock. */
   readonly withoutChecks: readonly string[];
   /** The query for the `name` of each function of the program that may write, and for `trigger on TABLE` of each table with a trigger. */
@@ -158,7 +164,11 @@ interface Copying {
    * Saves databases that refer to each other by name, and returns the function that restores them under those names. This works only on a
    * server that the harness has started. An engine without this method can copy each database by itself.
    */
-  saveTogether?(names: readonly string[], account: Account, workspace: ServerWorkspace): Promise<() => Promise<void>>;
+  saveTogether?(
+    names: readonly string[],
+    account: DatabaseAccount,
+    workspace: ServerWorkspace,
+  ): Promise<() => Promise<void>>;
 }
 
 /** Looks at the transactions and locks of the program. */
@@ -167,17 +177,17 @@ interface Transactions {
    * Returns the ids of the distributed transactions that are prepared in the link's database. MySQL lists those only for the whole server,
    * so `tried` has the ids that the program has used in this database.
    */
-  prepared(link: Link, tried: readonly string[]): Promise<readonly string[]>;
+  prepared(link: HarnessConnection, tried: readonly string[]): Promise<readonly string[]>;
   /** Returns the statement that rolls back such a transaction. */
   rollbackOf(xid: string): string;
   /** Returns whether a statement in the database with this name waits for a lock. */
-  isBlocked(admin: Link, name: string): Promise<boolean>;
+  isBlocked(admin: HarnessConnection, name: string): Promise<boolean>;
   /** Returns the query for those of these connections that may be waiting for a lock. It needs no right beyond their own login. */
   waitingAmong(ids: readonly number[]): string;
   /** How often in a row that query must find a connection before the connection counts as blocked. */
   readonly pollsUntilBlocked: number;
   /** Waits for the harness's advisory lock on the link's database, which the link then has until it is closed. */
-  lockDatabase(link: Link): Promise<void>;
+  lockDatabase(link: HarnessConnection): Promise<void>;
   /** Escapes a text for the place between single quotes in SQL. */
   escaped(text: string): string;
 }
@@ -192,10 +202,10 @@ interface WireProxy {
    * Relays one connection without reading its statements, which is cheaper. It works only without TLS, and rejects if the connection ends
    * before the program has named its database.
    */
-  passUnread?(connection: UnparsedConnection): Promise<void>;
+  relayUnparsed?(connection: UnparsedConnection): Promise<void>;
 }
 
 export interface Engine extends ServerControl, Administration, Copying, Transactions, WireProxy {
   /** Without a password in the URL, its client takes one from a variable or a file. */
-  readonly findsPassword?: true;
+  readonly readsPasswordFromEnvironment?: true;
 }

@@ -7,10 +7,10 @@
  *   code   drop user §0@§1 , ann
  */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
-import { firstFound, nameIn, type SqlCode } from './sql-code.ts';
+import { firstFound, type NormalizedSql, resolveQuotedName } from './sql-code.ts';
 
 /** What a statement is checked against. */
-export interface Scope {
+export interface GuardScope {
   readonly kind: DatabaseKind;
   /** The name of the program's copy. */
   readonly copy: string;
@@ -18,7 +18,7 @@ export interface Scope {
   readonly protectedLogins: readonly string[] | 'all';
 }
 
-export type ScopedStatement = Scope & SqlCode;
+export type ScopedStatement = GuardScope & NormalizedSql;
 
 /** Words that stand for logins without naming one. */
 const LOGIN_KEYWORD = /^(all|public|user|(current|session|system)_(user|role))$/;
@@ -32,7 +32,7 @@ export function reachOfLogins(list: string, statement: ScopedStatement): string 
   const { protectedLogins } = statement;
   const firstWords = list.split(' , ').map((item) => item.split(/[ @]/, 1)[0] ?? '');
   return firstFound(firstWords, (word) => {
-    const name = nameIn(statement, word);
+    const name = resolveQuotedName(statement, word);
     const isIdentifier = /^(§\d+|[a-z_][\w$]*)$/.test(word);
     /** In a string that is run as SQL, `%s` or `%I` stands for a part that is filled in later: `format('drop role %I', name)`. */
     const isComputed = name === '' || name.includes('%');
@@ -94,5 +94,5 @@ function areRightsInCopy(statement: ScopedStatement, rights: string): boolean {
   /** `grant proxy on ann to bob` lets bob act as ann, so its object is a login. */
   if (rights.startsWith('proxy ')) return false;
   /** In MySQL the object is `table` or `database.table`, and a grant may write the database `a_b` as `a\_b`. */
-  return afterDot === undefined || nameIn(statement, beforeDot).replaceAll('\\', '') === statement.copy;
+  return afterDot === undefined || resolveQuotedName(statement, beforeDot).replaceAll('\\', '') === statement.copy;
 }

@@ -3,10 +3,10 @@
  * no template databases, so each object is created again, under the settings with which it was first created.
  */
 import { isObject } from '../../io/values.ts';
-import type { Link } from './engine.ts';
+import type { HarnessConnection } from './engine.ts';
 
 /** Under these settings, rows can be copied in any order, and keep their ids of 0, their invalid dates and their timestamps. */
-export const UNCHECKED =
+export const DISABLE_ROW_CHECKS_SQL =
   "set foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', time_zone = '+00:00'";
 /** A routine, a view, an event or a trigger keeps some of these from its creation, and `show create` has a column for each. */
 const SETTINGS_AT_CREATION = ['sql_mode', 'time_zone', 'character_set_client', 'collation_connection'];
@@ -30,7 +30,12 @@ const OBJECTS = `
   order by stage, kind, name`;
 
 /** Copies all rows, without generated columns, which the server computes. `period` has the further columns that `copyHistory` needs. */
-export async function copyRows(link: Link, from: string, to: string, period: readonly string[] = []): Promise<void> {
+export async function copyRows(
+  link: HarnessConnection,
+  from: string,
+  to: string,
+  period: readonly string[] = [],
+): Promise<void> {
   const columns = await link.rows(`show columns from ${to}`);
   const stored = columns.filter(({ Extra }) => !/VIRTUAL|STORED/.test(String(Extra))).map(({ Field }) => quoted(Field));
   const list = [...stored, ...period].join(',');
@@ -41,7 +46,7 @@ export async function copyRows(link: Link, from: string, to: string, period: rea
  * A system-versioned table keeps the old versions of its rows (its history), each with two columns that say when it was valid (its
  * period). A server before MariaDB 10.11 lets nobody write history, and gets the present rows.
  */
-async function copyHistory(link: Link, from: string, to: string, definition: string): Promise<void> {
+async function copyHistory(link: HarnessConnection, from: string, to: string, definition: string): Promise<void> {
   const [, period = 'row_start, row_end'] = /PERIOD FOR SYSTEM_TIME \((.*)\)/.exec(definition) ?? [];
   await link
     .rows('set system_versioning_insert_history = 1')
@@ -61,13 +66,13 @@ interface Definition {
 }
 
 /** `link` must be connected to the template. This changes its settings and its database, so close it afterwards. */
-export async function copyDatabase(link: Link, template: string, copy: string): Promise<void> {
+export async function copyDatabase(link: HarnessConnection, template: string, copy: string): Promise<void> {
   const readDefinition = async (kind: string, name: string): Promise<Definition> => {
     const [shown = {}] = await link.rows(`show create ${/TABLE|VERSIONED/.test(kind) ? 'table' : kind} ${name}`);
     const [, text] = Object.entries(shown).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
     return { kind, name, shown, text: String(text).replaceAll(template, copy) };
   };
-  await link.rows(UNCHECKED);
+  await link.rows(DISABLE_ROW_CHECKS_SQL);
   const database = await readDefinition('database', template);
   const [{ collation } = {}] = await link.rows('select @@collation_database as collation');
   const objects: Definition[] = [];
@@ -76,7 +81,7 @@ export async function copyDatabase(link: Link, template: string, copy: string): 
   await link.rows(`use ${copy}`);
   await makeAll(objects, async ({ kind, name, shown, text }) => {
     const settings = SETTINGS_AT_CREATION.filter((each) => each in shown).map((each) => `${each} = '${shown[each]}'`);
-    await link.rows([UNCHECKED, 'names utf8mb4', ...settings].join(', '));
+    await link.rows([DISABLE_ROW_CHECKS_SQL, 'names utf8mb4', ...settings].join(', '));
     /** A routine, an event or a trigger also keeps the collation that its database had, so the copy gets that one for a moment. */
     const { 'Database Collation': collationAtCreation = collation } = shown;
     const hasOtherCollation = collationAtCreation !== collation;

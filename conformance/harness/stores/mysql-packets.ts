@@ -43,7 +43,7 @@ export const typeOf = (message: Buffer): number | undefined => message[BODY_AT];
 export const payloadTextOf = (message: Buffer): string => message.toString('utf8', PAYLOAD_AT);
 
 /** The body of a full packet continues in the next packet. */
-export const isFull = (message: Buffer): boolean => message.length - BODY_AT === MAX_BODY_BYTES;
+export const continuesInNextPacket = (message: Buffer): boolean => message.length - BODY_AT === MAX_BODY_BYTES;
 
 export function packet(sequence: number, ...parts: readonly (Buffer | string | readonly number[])[]): Buffer {
   const body = Buffer.concat(parts.map((part) => Buffer.from(part)));

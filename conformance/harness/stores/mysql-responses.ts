@@ -11,16 +11,16 @@ import type { StatementResponse } from '../events/events.ts';
 import {
   afterInteger,
   BODY_AT,
+  continuesInNextPacket,
   ERROR_CODE,
   errorCodeOf,
-  isFull,
   MAX_ONE_BYTE_INTEGER,
   PAYLOAD_AT,
   RESPONSE,
   smallIntegerAt,
   typeOf,
 } from './mysql-packets.ts';
-import type { ResultStart } from './mysql-values.ts';
+import type { ResultSetHead } from './mysql-values.ts';
 import { digestOf } from './transactions.ts';
 
 const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, hasCursor: 64 } as const;
@@ -44,7 +44,7 @@ export class ResponseReader {
   /** The server has asked for a local file. The proxy clears this when the program has sent the file's end. */
   awaitsFile = false;
   /** The beginning of the first result set with a row in the latest response. */
-  result: ResultStart = { definitions: [] };
+  result: ResultSetHead = { definitions: [] };
   /** The flags of `STATUS`, as the server has last sent them. */
   private status: number = STATUS.autocommit;
   private mayHaveSeveralResults = false;
@@ -88,8 +88,8 @@ export class ResponseReader {
   /** Returns true once enough is known: at the first row of a single result, and otherwise at the end of the last result. */
   read(message: Buffer): boolean {
     /** A full packet and the next one are pieces of one row, so their first bytes are data. */
-    const type = this.wasLastPacketFull || isFull(message) ? undefined : typeOf(message);
-    this.wasLastPacketFull = isFull(message);
+    const type = this.wasLastPacketFull || continuesInNextPacket(message) ? undefined : typeOf(message);
+    this.wasLastPacketFull = continuesInNextPacket(message);
     if (type === RESPONSE.error) return this.readError(message);
     if (this.position === 'start of result')
       return type === RESPONSE.ok ? this.readEnd(message) : this.readStart(message, type);

@@ -4,7 +4,7 @@
  * COM_STMT_EXECUTE, and a *definition* is the packet that describes one column.
  */
 import { BODY_AT, COMMAND, MAX_ONE_BYTE_INTEGER, PAYLOAD_AT, typeOf } from './mysql-packets.ts';
-import { type Column, Cursor, type StatementValues, unlessMalformed, type Value } from './values.ts';
+import { type Column, Cursor, emptyIfMalformed, type StatementValues, type Value } from './values.ts';
 
 export interface Prepared {
   readonly text: string;
@@ -14,7 +14,7 @@ export interface Prepared {
 }
 
 /** The packets with which a result set begins. */
-export interface ResultStart {
+export interface ResultSetHead {
   readonly definitions: Buffer[];
   firstRow?: Buffer;
 }
@@ -64,7 +64,7 @@ const bitmapSize = (bits: number): number => Math.ceil(bits / 8);
 const hasBit = (bitmap: Buffer, bit: number): boolean => ((bitmap[bit >> 3] ?? 0) & (1 << (bit % 8))) !== 0;
 
 /** True if the execution lists the types of its parameters, which a flag behind the bitmap of the NULLs says. */
-export const namesTypes = (execution: Buffer, { parameterCount }: Prepared): boolean =>
+export const listsParameterTypes = (execution: Buffer, { parameterCount }: Prepared): boolean =>
   execution[NULL_BITMAP_AT + bitmapSize(parameterCount)] === 1;
 
 /** Behind the bitmap of the NULLs come a flag, then two bytes for the type of each parameter if that flag is set, and then the values. */
@@ -91,7 +91,7 @@ function definitionIn(packet: Buffer): Type & { readonly name: string } {
 /** The bitmap of the NULLs in a binary row begins with two unused bits. */
 const UNUSED_BITS = 2;
 
-function columnsOf({ definitions, firstRow }: ResultStart, isBinary: boolean): readonly Column[] {
+function columnsOf({ definitions, firstRow }: ResultSetHead, isBinary: boolean): readonly Column[] {
   if (firstRow === undefined) return [];
   const columns = definitions.map(definitionIn);
   const cursor = new Cursor(firstRow, isBinary ? PAYLOAD_AT : BODY_AT);
@@ -104,10 +104,10 @@ function columnsOf({ definitions, firstRow }: ResultStart, isBinary: boolean): r
 }
 
 /** `prepared` is as it was when the command was sent. */
-export function mysqlValues(command: Buffer, prepared: Prepared | undefined, result?: ResultStart): StatementValues {
+export function mysqlValues(command: Buffer, prepared: Prepared | undefined, result?: ResultSetHead): StatementValues {
   const hasParameters = typeOf(command) === COMMAND.execute && prepared !== undefined;
   return {
-    parameters: hasParameters ? unlessMalformed(() => parametersOf(command, prepared)) : [],
-    firstRow: result === undefined ? [] : unlessMalformed(() => columnsOf(result, typeOf(command) !== COMMAND.query)),
+    parameters: hasParameters ? emptyIfMalformed(() => parametersOf(command, prepared)) : [],
+    firstRow: result === undefined ? [] : emptyIfMalformed(() => columnsOf(result, typeOf(command) !== COMMAND.query)),
   };
 }

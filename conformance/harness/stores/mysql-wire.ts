@@ -8,12 +8,12 @@ import type { ProxiedConnection, Statement } from './engine.ts';
 import { acceptGreeting, rewriteChangeOfUser, rewriteLogin, takeConnectionId, userOfLogin } from './mysql-login.ts';
 import {
   COMMAND,
+  continuesInNextPacket,
   ERROR_CODE,
   errorCodeOf,
   errorMessageOf,
   errorPacket,
   hasSqlState,
-  isFull,
   PAYLOAD_AT,
   packet,
   packetSizeOf,
@@ -26,7 +26,7 @@ import {
   typeOf,
 } from './mysql-packets.ts';
 import { ResponseReader } from './mysql-responses.ts';
-import { mysqlValues, namesTypes, type Prepared, type ResultStart } from './mysql-values.ts';
+import { listsParameterTypes, mysqlValues, type Prepared, type ResultSetHead } from './mysql-values.ts';
 import { onMessages, Relay } from './relay.ts';
 
 const WITHOUT_RESPONSE: readonly number[] = [COMMAND.quit, COMMAND.sendLongData, COMMAND.closeStatement];
@@ -126,7 +126,7 @@ class MysqlProxy {
     const hasSql = command === COMMAND.query || command === COMMAND.prepare;
     const refusal = hasSql ? guard?.refusalOf(payloadTextOf(message)) : undefined;
     /** The server responds only after the command's last packet, so to wait for a response here would block that packet. */
-    if (isFull(message)) return refusal === undefined ? relay.toServer(message) : far.destroy();
+    if (continuesInNextPacket(message)) return refusal === undefined ? relay.toServer(message) : far.destroy();
     if (refusal !== undefined)
       return this.send(queryPacket(`signal sqlstate '42000' set message_text = '${refusal}'`), true);
     switch (command) {
@@ -135,7 +135,7 @@ class MysqlProxy {
       case COMMAND.execute:
       case COMMAND.executeBatch: {
         const prepared = this.prepared.get(message.readUInt32LE(PAYLOAD_AT));
-        if (prepared !== undefined && namesTypes(message, prepared)) prepared.executionWithTypes = message;
+        if (prepared !== undefined && listsParameterTypes(message, prepared)) prepared.executionWithTypes = message;
         return onStatement(this.statementOf(message, prepared?.text ?? '', prepared && { ...prepared }));
       }
       case COMMAND.changeUser:
@@ -162,7 +162,7 @@ class MysqlProxy {
     const xaVerb = [...text.matchAll(XA_VERB)].at(-1)?.[1];
     if (xaVerb !== undefined && !/^recover$/i.test(xaVerb)) this.isInXaBranch = !/^(commit|rollback)$/i.test(xaVerb);
     const lockTimeout = () => this.injectLockTimeout();
-    let result: ResultStart | undefined;
+    let result: ResultSetHead | undefined;
     return {
       /** With this prefix, `kindOf` in statements.ts takes the statement for a commit. */
       text: responses.hasOpenTransaction && COMMITS_IMPLICITLY.test(text) ? `commit by ${text}` : text,

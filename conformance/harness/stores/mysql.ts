@@ -11,11 +11,11 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { optionalLibrary } from '../../io/libraries/optional.ts';
 import { isObject } from '../../io/values.ts';
 import { branchIdOf } from './branches.ts';
-import type { Engine, Link } from './engine.ts';
-import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
+import type { Engine, HarnessConnection } from './engine.ts';
+import { copyDatabase, copyRows, DISABLE_ROW_CHECKS_SQL, quoted } from './mysql-copy.ts';
 import { askForTls } from './mysql-login.ts';
 import { passMysql } from './mysql-wire.ts';
-import { START_MS } from './server-workspace.ts';
+import { SERVER_START_TIMEOUT_MS } from './server-workspace.ts';
 
 /** The data need not survive a crash of the server, so these settings trade durability for speed. */
 const SETTINGS = ['--innodb-flush-log-at-trx-commit=0', '--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
@@ -75,7 +75,7 @@ const DENIALS = {
 };
 
 /** `XA RECOVER` lists the branches of the whole server, which may be the user's. Only those count that the program has used. */
-async function preparedAmong(link: Link, tried: readonly string[]): Promise<readonly string[]> {
+async function preparedAmong(link: HarnessConnection, tried: readonly string[]): Promise<readonly string[]> {
   const listed = await link.rows('xa recover');
   const ids = listed.map(({ data }) => branchIdOf(`0x${Buffer.from(data as Buffer).toString('hex')}`));
   return tried.filter((xid) => ids.includes(branchIdOf(xid)));
@@ -125,7 +125,7 @@ export const MYSQL: Engine = {
       ...login,
       ...ssl,
       allowPublicKeyRetrieval: allowPublicKeyRetrieval || !isBeyondLoopback(address),
-      connectTimeout: START_MS,
+      connectTimeout: SERVER_START_TIMEOUT_MS,
       supportBigNumbers: true,
     });
     connection.on('error', () => {});
@@ -143,8 +143,8 @@ export const MYSQL: Engine = {
   databases: "select schema_name as name from information_schema.schemata where schema_name <> 'information_schema'",
   logins: 'select user as name from mysql.user',
   loginsInUse: LOGINS_IN_USE,
-  loginsOfSetups: `select user as name from mysql.db where db = '${SETUP_MARK}'`,
-  async markAsOfSetup(admin, user) {
+  loginsMadeBySetup: `select user as name from mysql.db where db = '${SETUP_MARK}'`,
+  async markLoginAsMadeBySetup(admin, user) {
     const accounts = await admin.rows(`select host as host from mysql.user where user = '${MYSQL.escaped(user)}'`);
     for (const { host } of accounts) {
       /** A role has no host. */
@@ -166,7 +166,7 @@ export const MYSQL: Engine = {
     }
   },
   dropLogin: async (admin, user) => void (await admin.rows(`drop user if exists ${loginsOf(user)}`)),
-  denials: Object.values(DENIALS),
+  accessDeniedCodes: Object.values(DENIALS),
   creation: (name) => `create database ${name}`,
   async copy(_, template, name, account) {
     const link = await MYSQL.connect(account, template);
@@ -205,7 +205,7 @@ export const MYSQL: Engine = {
     return new Map(tables.map((table, index) => [table, String(rows[index]?.Checksum)]));
   },
   copyRows,
-  withoutChecks: [UNCHECKED, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
+  withoutChecks: [DISABLE_ROW_CHECKS_SQL, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
   routines: `select routine_name as name from information_schema.routines where routine_schema = database()
     union select concat('trigger on ', event_object_table) from information_schema.triggers where trigger_schema = database()`,
   async drop(admin, name) {

@@ -57,7 +57,7 @@ export const errorCodeOf = (error: Buffer): string => errorField(error, 'C');
 export const errorMessageOf = (error: Buffer): string => errorField(error, 'M');
 
 /** Whether a ReadyForQuery says that no transaction is open. */
-export const isIdle = (ready: Buffer): boolean => ready[BODY_AT] === 'I'.charCodeAt(0);
+export const isOutsideTransaction = (ready: Buffer): boolean => ready[BODY_AT] === 'I'.charCodeAt(0);
 
 /** `type` is empty for the messages before the login, which have none. */
 export function framed(type: string, body: Buffer): Buffer {
@@ -81,7 +81,7 @@ export const query = (sql: string): Buffer => framed(CLIENT.query, Buffer.from(`
 export const parse = (name: string, sql: string): Buffer => framed(CLIENT.parse, Buffer.from(`${name}\0${sql}\0\0\0`));
 
 /** A Parse, a Bind and an Execute of the unnamed statement. Unlike a Query, they may stand in a pipeline. */
-export const execution = (sql: string): Buffer =>
+export const parseBindExecute = (sql: string): Buffer =>
   Buffer.concat([parse('', sql), framed(CLIENT.bind, Buffer.alloc(8)), framed(CLIENT.execute, Buffer.alloc(5))]);
 
 /** Whether a DataRow has one column, which is null, empty, 0 or false, as text or in binary. */

@@ -59,7 +59,7 @@ async function nextUntypedMessage(near: Socket): Promise<Buffer> {
 }
 
 /** Reads only the program's first message, which names the database. All further bytes pass as they come. */
-export async function passPostgresUnread(connection: UnparsedConnection): Promise<void> {
+export async function passPostgresUnparsed(connection: UnparsedConnection): Promise<void> {
   const { near, far } = connection;
   far.on('close', () => near.destroySoon());
   let first = await nextUntypedMessage(near);

@@ -3,7 +3,7 @@
  * Parse of its statement, or in the server's description of that statement.
  */
 import { BODY_AT } from './postgres-messages.ts';
-import { type Column, Cursor, type StatementValues, unlessMalformed, type Value } from './values.ts';
+import { type Column, Cursor, emptyIfMalformed, type StatementValues, type Value } from './values.ts';
 
 /** A statement with the messages that describe it. A simple Query has no `parse`. */
 export interface Prepared {
@@ -115,6 +115,6 @@ function columnsOf({ prepared: { rowDescription }, bind }: Portal, row: Buffer):
 }
 
 export const postgresValues = (portal: Portal, firstRow: Buffer | undefined): StatementValues => ({
-  parameters: unlessMalformed(() => parametersOf(portal)),
-  firstRow: firstRow === undefined ? [] : unlessMalformed(() => columnsOf(portal, firstRow)),
+  parameters: emptyIfMalformed(() => parametersOf(portal)),
+  firstRow: firstRow === undefined ? [] : emptyIfMalformed(() => columnsOf(portal, firstRow)),
 });

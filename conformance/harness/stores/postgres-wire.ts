@@ -10,18 +10,18 @@
 import type { Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StatementResponse } from '../events/events.ts';
-import type { Guard, ProxiedConnection, Statement } from './engine.ts';
+import type { ProxiedConnection, Statement, StatementGuard } from './engine.ts';
 import {
   BODY_AT,
   CLIENT,
   errorCodeOf,
   errorMessageOf,
-  execution,
   FLUSH,
   isBlankRow,
-  isIdle,
+  isOutsideTransaction,
   messageSizeOf,
   parse,
+  parseBindExecute,
   query,
   responseOfTag,
   SERVER,
@@ -84,7 +84,7 @@ async function cancelAfterStatement(far: Socket, request: Buffer): Promise<void>
 }
 
 /** Returns the message itself, unless it is a Query or a Parse that the guard refuses: then one that only raises the refusal. */
-function guarded(message: Buffer, guard: Guard | undefined): Buffer {
+function guarded(message: Buffer, guard: StatementGuard | undefined): Buffer {
   const type = typeOf(message);
   if (guard === undefined || (type !== CLIENT.query && type !== CLIENT.parse)) return message;
   const [sqlOrName = '', sqlOfParse = ''] = stringsIn(message);
@@ -241,7 +241,7 @@ class PostgresProxy {
       this.proxied.loggedInAs?.(message.readInt32BE(BODY_AT));
     }
     if (type === SERVER.readyForQuery) {
-      this.transaction = isIdle(message) ? 'none' : 'explicit';
+      this.transaction = isOutsideTransaction(message) ? 'none' : 'explicit';
       this.isSkipping = false;
     }
     if (this.pending !== undefined) this.addToResponse(this.pending, type, message);
@@ -377,9 +377,10 @@ class PostgresProxy {
       /** In place of the statement, the server raises the error that it gives when two transactions conflict. */
       conflict: async (isCommit) => {
         /** A commit that fails ends its transaction. The error alone would leave the transaction open, in the aborted state. */
-        if (isCommit) await this.exchange({ messages: [execution('ROLLBACK')], ending: FLUSH }, DELIVER.notifications);
+        if (isCommit)
+          await this.exchange({ messages: [parseBindExecute('ROLLBACK')], ending: FLUSH }, DELIVER.notifications);
         const ending = isInPipeline ? FLUSH : SYNC;
-        await this.exchange({ messages: [execution(RAISE_CONFLICT)], ending }, DELIVER.outcome);
+        await this.exchange({ messages: [parseBindExecute(RAISE_CONFLICT)], ending }, DELIVER.outcome);
       },
     };
   }

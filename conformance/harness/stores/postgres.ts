@@ -6,12 +6,12 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';
-import { attempt } from '../../io/launch/tree.ts';
-import { jsonIn } from '../../io/values.ts';
-import type { Account, Engine, Link, ServerWorkspace } from './engine.ts';
-import { askForTls, passPostgresUnread } from './postgres-startup.ts';
+import { undefinedIfThrows } from '../../io/launch/tree.ts';
+import { parseUntrustedJson } from '../../io/values.ts';
+import type { DatabaseAccount, Engine, HarnessConnection, ServerWorkspace } from './engine.ts';
+import { askForTls, passPostgresUnparsed } from './postgres-startup.ts';
 import { passPostgres } from './postgres-wire.ts';
-import { START_MS } from './server-workspace.ts';
+import { SERVER_START_TIMEOUT_MS } from './server-workspace.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
 const PORT = 5432;
@@ -42,7 +42,7 @@ const INVENTORY_QUERIES = [
   `select format('the setting %s of %s in %s', split_part(setting, '=', 1), coalesce(nullif(setrole, 0)::regrole::text, 'all logins'),
     coalesce(datname, 'all databases')) as name, setting
     from pg_db_role_setting left join pg_database d on d.oid = setdatabase, unnest(setconfig) setting`,
-  `select 'the setting ' || name as name, setting, sourcefile from pg_file_settings`,
+  `select 'the setting ' || name, setting, sourcefile from pg_file_settings`,
   `select 'the rights on the setting ' || parname as name, paracl from pg_parameter_acl`,
   `select 'the database ' || datname as name, oid, datdba, datacl, datconnlimit, datallowconn, datistemplate, dattablespace from pg_database`,
   `select 'the tablespace ' || spcname as name, spcowner, spcacl, spcoptions from pg_tablespace`,
@@ -103,13 +103,13 @@ function copying(template: string, copy: string, content = template): readonly s
 }
 
 /** Runs the query, and then the statement in the column `sql` of each of its rows, unless that is NULL. */
-async function runEach(admin: Link, query: string): Promise<void> {
+async function runEach(admin: HarnessConnection, query: string): Promise<void> {
   for (const { sql } of await admin.rows(query)) if (sql !== null) await admin.rows(String(sql));
 }
 
 const dataIn = ({ folder }: ServerWorkspace): string => join(folder, 'data');
 
-function loginVariables({ address, user, password }: Account): object {
+function loginVariables({ address, user, password }: DatabaseAccount): object {
   return { PGHOST: 'path' in address ? dirname(address.path) : address.host, PGUSER: user, PGPASSWORD: password };
 }
 
@@ -130,7 +130,7 @@ export const POSTGRES: Engine = {
   scheme: 'postgresql',
   port: PORT,
   folders: () =>
-    (attempt(() => readdirSync(DEBIAN)) ?? [])
+    (undefinedIfThrows(() => readdirSync(DEBIAN)) ?? [])
       .sort((a, b) => Number(b) - Number(a))
       .map((version) => join(DEBIAN, version, 'bin')),
   async start(workspace, acceptsAnyLogin) {
@@ -150,17 +150,18 @@ export const POSTGRES: Engine = {
     await workspace.run('pg_basebackup', words, loginVariables(original));
     return serve(workspace, original.password);
   },
-  lostInCopy: `select 1 from pg_class where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0
+  uncopyableStateQuery: `select 1 from pg_class where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0
     union select 1 from pg_stat_activity where datname = current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()`,
   stopSignal: 'SIGQUIT',
-  findsPassword: true,
+  readsPasswordFromEnvironment: true,
   async connect({ address, user, password, tls }, database = 'postgres') {
     const { default: pg } = await import('pg');
     const where =
       'path' in address ? { host: dirname(address.path), port: Number(extname(address.path).slice(1)) } : address;
     const login = { user, password, database, ssl: tls !== undefined && { ...tls } };
-    const client = new pg.Client({ ...where, ...login, connectionTimeoutMillis: START_MS });
-    for (const type of [pg.types.builtins.JSON, pg.types.builtins.JSONB]) client.setTypeParser(type, jsonIn);
+    const client = new pg.Client({ ...where, ...login, connectionTimeoutMillis: SERVER_START_TIMEOUT_MS });
+    for (const type of [pg.types.builtins.JSON, pg.types.builtins.JSONB])
+      client.setTypeParser(type, parseUntrustedJson);
     await client.on('error', () => {}).connect();
     /** The client takes one query at a time. */
     let latest: Promise<unknown> = Promise.resolve();
@@ -180,8 +181,8 @@ export const POSTGRES: Engine = {
   databases: 'select datname as name from pg_database',
   logins: 'select rolname as name from pg_roles',
   loginsInUse: LOGINS_IN_USE,
-  loginsOfSetups: `select rolname as name from pg_roles where shobj_description(oid, 'pg_authid') = '${SETUP_MARK}'`,
-  markAsOfSetup: (admin, user) =>
+  loginsMadeBySetup: `select rolname as name from pg_roles where shobj_description(oid, 'pg_authid') = '${SETUP_MARK}'`,
+  markLoginAsMadeBySetup: (admin, user) =>
     runEach(
       admin,
       `select format('comment on role %I is %L', rolname, '${SETUP_MARK}') as sql from pg_roles
@@ -205,7 +206,7 @@ export const POSTGRES: Engine = {
   },
   dropLogin: async (admin, user) => void (await admin.rows(`drop role if exists ${user}`)),
   /** This code is `insufficient_privilege`. */
-  denials: ['42501'],
+  accessDeniedCodes: ['42501'],
   creation: (name, owner) => `create database ${name} owner ${owner ?? 'default'}`,
   async copy(admin, template, name) {
     for (const query of copying(template, name)) await runEach(admin, query);
@@ -251,5 +252,5 @@ export const POSTGRES: Engine = {
   },
   escaped: (text) => text.replaceAll("'", "''"),
   pass: passPostgres,
-  passUnread: passPostgresUnread,
+  relayUnparsed: passPostgresUnparsed,
 };

@@ -4,10 +4,10 @@
  * login without rights, since it cannot see a computed name.
  */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
-import type { Scope } from './login-changes.ts';
+import type { GuardScope } from './login-changes.ts';
 import { serverChangeIn } from './server-statements.ts';
 import { contentsOfComment } from './sql-code.ts';
-import { TOKEN } from './statements.ts';
+import { SQL_TOKEN } from './statements.ts';
 
 /** A text whose strings may be statements: `execute '…'`, `do $$ … $$`, `set @sql = '…'`, `create function …`. */
 const RUNS_STRINGS = /\b(execute|prepare)\b|(^|;) ?(do|set ?@\w+|create (or replace )?(function|procedure))\b/;
@@ -40,7 +40,7 @@ const MAX_LOOKBEHIND = 500;
  * A value becomes `?`, unless `keepsValues`.
  */
 function plainTextOf(text: string, kind: DatabaseKind, keepsValues: boolean): string {
-  const plain = text.replace(TOKEN[kind], (token, name?: string, value?: string) => {
+  const plain = text.replace(SQL_TOKEN[kind], (token, name?: string, value?: string) => {
     if (name !== undefined) return ` ${name.slice(1, -1)} `;
     /** MySQL runs the contents of a comment that begins with `/*!`. */
     if (/^\/\*M?!/.test(token)) return ` ${plainTextOf(contentsOfComment(token), kind, keepsValues)} `;
@@ -81,7 +81,7 @@ export function reachBeyondCopy(
   kind: DatabaseKind,
   copy: string,
   otherDatabases: readonly string[],
-  protectedLogins: Scope['protectedLogins'] = [],
+  protectedLogins: GuardScope['protectedLogins'] = [],
 ): string | undefined {
   const withoutValues = plainTextOf(text, kind, false);
   const plain = RUNS_STRINGS.test(withoutValues) ? plainTextOf(text, kind, true) : withoutValues;

@@ -4,8 +4,8 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
-import { encodeRedisCommand, type Words } from './redis-wire.ts';
-import { createServerWorkspace, lastErrorLines, START_MS } from './server-workspace.ts';
+import { encodeRedisCommand, type RedisCommandWords } from './redis-wire.ts';
+import { createServerWorkspace, lastErrorLines, SERVER_START_TIMEOUT_MS } from './server-workspace.ts';
 
 interface RedisSetting {
   /** An empty string means that the server demands no password. */
@@ -19,9 +19,13 @@ interface RedisSetting {
 }
 
 /** Sends the command, and returns whether the server at this socket responds with OK. */
-export async function sendRedisCommand(path: string, password: string | undefined, words: Words): Promise<boolean> {
+export async function sendRedisCommand(
+  path: string,
+  password: string | undefined,
+  words: RedisCommandWords,
+): Promise<boolean> {
   const socket = connect(path);
-  const succeeds = async (command: Words): Promise<boolean> => {
+  const succeeds = async (command: RedisCommandWords): Promise<boolean> => {
     socket.write(encodeRedisCommand(command));
     const [answer] = await once(socket, 'data').catch(() => []);
     return String(answer).startsWith('+OK');
@@ -40,7 +44,7 @@ export async function startRedis(
   const { folder, start } = createServerWorkspace(parent, [], processes, clock);
   const path = join(folder, 'socket');
   const server = start('redis-server', ['--unixsocket', path, '--requirepass', password, '--save', '', ...settings]);
-  if (await server.ready(() => sendRedisCommand(path, password, ['SELECT', '0']), START_MS)) return path;
+  if (await server.ready(() => sendRedisCommand(path, password, ['SELECT', '0']), SERVER_START_TIMEOUT_MS)) return path;
   throw new CouldNotRun(
     'harness',
     `Redis, which must be of version 7 or later, did not start: ${lastErrorLines(server)}`,

@@ -7,11 +7,11 @@ import type { Socket } from 'node:net';
 import { onMessages, Relay } from './relay.ts';
 
 /** A command and its arguments. The command is in capitals. */
-export type Words = readonly string[];
+export type RedisCommandWords = readonly string[];
 
 export interface RedisRequest {
   /** One command, or all from MULTI to EXEC. */
-  readonly commands: readonly Words[];
+  readonly commands: readonly RedisCommandWords[];
   /** Resolves with the first line of the response. The program gets the response only if it `isDelivered`. */
   send(isDelivered: boolean): Promise<string>;
   /** In place of sending the request, responds with the error READONLY of a server that has become a replica. Resolves with that line. */
@@ -21,7 +21,7 @@ export interface RedisRequest {
   /** The request had arrived before a call of `becomeReplica`. If it writes, the caller should `refuse` it. */
   readonly isAtReplica: boolean;
   /** Sends a command of the harness on this connection, and so to the same numbered database. */
-  ask(words: Words): Promise<string>;
+  ask(words: RedisCommandWords): Promise<string>;
 }
 
 /** One connection of the program: `near` leads to the program, and `far` to the server. */
@@ -30,7 +30,7 @@ export interface ProxiedRedisConnection {
   readonly far: Socket;
   onRequest(request: RedisRequest): Promise<void>;
   /** Is called with each command as it arrives. */
-  arrived(words: Words): void;
+  arrived(words: RedisCommandWords): void;
 }
 
 /** The first character of a part is its type in RESP, the protocol of Redis. These types are followed by a length or a count. */
@@ -47,7 +47,7 @@ function sizeOfPart(bytes: Buffer): number | undefined {
 }
 
 /** Calls `take` with each part of a value as it comes: a line, or a string with its length. */
-export function onParts(socket: Socket, take: (part: Buffer, isLast: boolean) => void): void {
+export function onRespParts(socket: Socket, take: (part: Buffer, isLast: boolean) => void): void {
   let partsLeft = 0;
   onMessages(socket, sizeOfPart, (part) => {
     const type = typeOf(part);
@@ -61,7 +61,7 @@ export function onParts(socket: Socket, take: (part: Buffer, isLast: boolean) =>
 }
 
 /** A command is an array of strings, or a plain line. */
-export function wordsIn([head = Buffer.alloc(0), ...strings]: readonly Buffer[]): Words {
+export function commandWordsIn([head = Buffer.alloc(0), ...strings]: readonly Buffer[]): RedisCommandWords {
   const [command = '', ...rest] =
     typeOf(head) === '*'
       ? strings.map((part) => part.toString('latin1', part.indexOf(0x0a) + 1, part.length - 2))
@@ -69,7 +69,7 @@ export function wordsIn([head = Buffer.alloc(0), ...strings]: readonly Buffer[])
   return [command.toUpperCase(), ...rest];
 }
 
-export const encodeRedisCommand = (words: Words): Buffer =>
+export const encodeRedisCommand = (words: RedisCommandWords): Buffer =>
   Buffer.from(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`, 'latin1');
 
 const SUBSCRIBES = /^[PS]?(UN)?SUBSCRIBE$/;
@@ -101,7 +101,7 @@ class RedisProxy {
   /** Once responses and commands no longer come in pairs, all further commands pass unread. */
   private isPassThrough = false;
   /** The commands of the open transaction, from its MULTI on. */
-  private transaction: Words[] | undefined;
+  private transaction: RedisCommandWords[] | undefined;
   /** Commands are numbered from 1 as they arrive. Those up to `lastAtReplica` meet a replica. */
   private lastArrived = 0;
   private lastAtReplica = 0;
@@ -123,8 +123,8 @@ class RedisProxy {
   start(): void {
     const { near, far } = this.proxied;
     far.on('close', () => this.pending?.resolve(''));
-    onParts(far, (part, isLast) => this.onServerPart(part, isLast));
-    onParts(near, (part, isLast) => this.onProgramPart(part, isLast));
+    onRespParts(far, (part, isLast) => this.onServerPart(part, isLast));
+    onRespParts(near, (part, isLast) => this.onProgramPart(part, isLast));
   }
 
   private onServerPart(part: Buffer, isLast: boolean): void {
@@ -142,7 +142,7 @@ class RedisProxy {
     this.commandParts.push(part);
     if (!isLast) return;
     const message = Buffer.concat(this.commandParts);
-    const words = wordsIn(this.commandParts);
+    const words = commandWordsIn(this.commandParts);
     this.commandParts = [];
     this.proxied.arrived(words);
     const number = ++this.lastArrived;
@@ -150,7 +150,7 @@ class RedisProxy {
   }
 
   /** The next command waits until this resolves. */
-  private async dispatch(message: Buffer, words: Words, number: number): Promise<void> {
+  private async dispatch(message: Buffer, words: RedisCommandWords, number: number): Promise<void> {
     const [command = '', argument] = words;
     /** In RESP3 a subscription is acknowledged by pushes, and the connection still takes other commands. */
     this.isPassThrough ||= (SUBSCRIBES.test(command) && !this.isResp3) || STREAMS.test(`${command} ${argument}`);
@@ -168,7 +168,7 @@ class RedisProxy {
   }
 
   /** `message` is the last of the `commands`, and the only one that the server has not got yet. */
-  private requestOf(message: Buffer, commands: readonly Words[], number: number): RedisRequest {
+  private requestOf(message: Buffer, commands: readonly RedisCommandWords[], number: number): RedisRequest {
     return {
       commands,
       send: (isDelivered) => this.exchange(message, isDelivered),

@@ -5,7 +5,7 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
-import type { Account, Engine } from './engine.ts';
+import type { DatabaseAccount, Engine } from './engine.ts';
 
 /** The relay stops reading from the program once this many of its bytes wait in the queue. */
 const MAX_BACKLOG = 2 ** 20;
@@ -132,7 +132,12 @@ export function nextBytes(socket: Socket, count: number): Promise<Buffer> {
 }
 
 /** Returns the socket to the server, with TLS if the account asks for it. */
-export async function withTlsIfNeeded(engine: Engine, { tls }: Account, near: Socket, socket: Socket): Promise<Socket> {
+export async function withTlsIfNeeded(
+  engine: Engine,
+  { tls }: DatabaseAccount,
+  near: Socket,
+  socket: Socket,
+): Promise<Socket> {
   if (tls === undefined) return socket;
   await engine.askForTls(near, socket);
   const far = connectSecurely({ ...tls, socket }).on('error', () => {});

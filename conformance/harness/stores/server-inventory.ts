@@ -2,7 +2,7 @@
  * Takes an inventory of the logins, settings and databases of the user's own server. `tenancy.ts` compares the inventories before and after a run, and warns
  * of each difference. That finds a change whichever statement has made it.
  */
-import type { Link } from './engine.ts';
+import type { HarnessConnection } from './engine.ts';
 
 /** Maps each query to its rows as JSON, grouped by their column `name`. A query that the server does not allow is missing. */
 export type ServerInventory = ReadonlyMap<string, ReadonlyMap<string, string>>;
@@ -10,7 +10,7 @@ export type ServerInventory = ReadonlyMap<string, ReadonlyMap<string, string>>;
 /** Matches the names of what the harness itself makes, in this run or another one. */
 const OF_THE_HARNESS = /\bfinality\\?_([\da-f]{20}|setup)/;
 
-export async function readInventory(admin: Link, queries: readonly string[]): Promise<ServerInventory> {
+export async function readInventory(admin: HarnessConnection, queries: readonly string[]): Promise<ServerInventory> {
   const inventory = new Map<string, ReadonlyMap<string, string>>();
   for (const query of queries) {
     const rows = await admin.rows(query).catch(() => undefined);

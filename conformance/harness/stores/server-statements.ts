@@ -10,14 +10,14 @@
  */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
 import {
+  type GuardScope,
   parseGrant,
   reachOfGrant,
   reachOfLoginDefinition,
   reachOfLogins,
-  type Scope,
   type ScopedStatement,
 } from './login-changes.ts';
-import { firstFound, type SqlCode, sqlCodeOf, stringsIn } from './sql-code.ts';
+import { firstFound, type NormalizedSql, normalizeSql, stringsIn } from './sql-code.ts';
 
 /**
  * A statement of the text itself must be known to stay in the copy. The body of a routine or a string may hold a fragment, or no
@@ -91,25 +91,25 @@ const BEFORE_VERB = /^(\( |\w+ ?: ?|set statement .*? for )+/;
 const BEFORE_KIND = /^(or|replace|on|label|for|undo|§\d+)$/;
 
 /** Returns the reach of the first statement in the text that is not allowed, or undefined if all are. */
-export function serverChangeIn(text: string, scope: Scope): string | undefined {
-  const sql = sqlCodeOf(text, scope.kind);
+export function serverChangeIn(text: string, scope: GuardScope): string | undefined {
+  const sql = normalizeSql(text, scope.kind);
   const reach = reachOfParts(sql, ';', scope, 'refuse');
   return reach ?? (EMBEDS_STATEMENTS.test(sql.code) ? reachOfEmbedded(sql, scope, 0) : undefined);
 }
 
 /** Checks the statements in the bodies of routines, and then each string as if it were SQL. */
-function reachOfEmbedded(sql: SqlCode, scope: Scope, depth: number): string | undefined {
+function reachOfEmbedded(sql: NormalizedSql, scope: GuardScope, depth: number): string | undefined {
   const strings = depth === MAX_DEPTH ? [] : stringsIn(sql);
   return (
     reachOfParts(sql, BEFORE_EMBEDDED_STATEMENT, scope, 'allow') ??
-    firstFound(strings, (string) => reachOfEmbedded(sqlCodeOf(string, scope.kind), scope, depth + 1))
+    firstFound(strings, (string) => reachOfEmbedded(normalizeSql(string, scope.kind), scope, depth + 1))
   );
 }
 
 function reachOfParts(
-  { code, quoted }: SqlCode,
+  { code, quoted }: NormalizedSql,
   separator: string | RegExp,
-  scope: Scope,
+  scope: GuardScope,
   unknown: UnknownStatements,
 ): string | undefined {
   return firstFound(code.split(separator), (part) =>

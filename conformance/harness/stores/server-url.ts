@@ -6,14 +6,14 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
-import { decoded } from '../../../model/lenient.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
 import { isBeyondLoopback, MISSING_TLS_OPTION } from '../../io/address.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import type { Account, Engine } from './engine.ts';
+import type { DatabaseAccount, Engine } from './engine.ts';
 
 export interface ServerUrl {
   /** The harness tries these in order. */
-  readonly accounts: readonly Account[];
+  readonly accounts: readonly DatabaseAccount[];
   readonly database: string | undefined;
   /** The names of the parameters that have no effect. */
   readonly unused: readonly string[];
@@ -28,7 +28,7 @@ const MODES: readonly (readonly [RegExp, readonly boolean[]])[] = [
 ];
 
 /** Errors name the URL only by `variable`, since the URL may have a password. */
-export function serverAt(written: string, variable: string, engine: Engine): ServerUrl {
+export function parseServerUrl(written: string, variable: string, engine: Engine): ServerUrl {
   /** libpq allows a user without a host. */
   const text = written.replace(/^([^/]*\/\/[^/?]*@)(?=[/?:]|$)/, '$1localhost');
   if (!URL.canParse(text)) throw new CouldNotRun('adapter', `${variable} has no URL of a database server`);
@@ -40,12 +40,16 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
     for (const name of names) parameters.delete(name);
     return value;
   };
-  const host = take('socket', 'socketPath', 'unix_socket', 'host') ?? decoded(url.hostname).replace(/^\[|\]$/g, '');
+  const host =
+    take('socket', 'socketPath', 'unix_socket', 'host') ?? decodeUrlPart(url.hostname).replace(/^\[|\]$/g, '');
   const port = Number(take('port') ?? (url.port || engine.port));
   const address = host.startsWith('/') ? { path: engine.socketAt(host, port) } : { host, port };
-  const login = { user: take('user') ?? decoded(url.username), password: take('password') ?? decoded(url.password) };
+  const login = {
+    user: take('user') ?? decodeUrlPart(url.username),
+    password: take('password') ?? decodeUrlPart(url.password),
+  };
   const statedMode = take('sslmode', 'ssl-mode', 'sslMode', 'ssl');
-  const mayHavePassword = login.password !== '' || engine.findsPassword === true;
+  const mayHavePassword = login.password !== '' || engine.readsPasswordFromEnvironment === true;
   if (statedMode === undefined && mayHavePassword && isBeyondLoopback(address))
     throw new CouldNotRun(
       'adapter',
@@ -70,7 +74,7 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
   const key = parameters.get('allowPublicKeyRetrieval') === 'true' && { allowPublicKeyRetrieval: true };
   return {
     accounts: tries.map((isTls) => ({ address, ...login, ...key, ...(isTls && 'host' in address && { tls: tls() }) })),
-    database: take('dbname') ?? (decoded(url.pathname.slice(1)) || undefined),
+    database: take('dbname') ?? (decodeUrlPart(url.pathname.slice(1)) || undefined),
     unused: [...parameters.keys()],
   };
 }

@@ -14,7 +14,7 @@ import type { ServerWorkspace } from './engine.ts';
 
 /** The id of the user `nobody`. A harness that is root runs its servers as that user, since PostgreSQL refuses to run as root. */
 const NOBODY = 65_534;
-export const START_MS = 120_000;
+export const SERVER_START_TIMEOUT_MS = 120_000;
 
 interface Product {
   readonly name: string;
@@ -88,7 +88,7 @@ export function createServerWorkspace(
   };
   const run: ServerWorkspace['run'] = async (program, words, variables = {}) => {
     const started = start(program, words, variables);
-    if ((await within(started.exited, START_MS))?.code !== 0)
+    if ((await within(started.exited, SERVER_START_TIMEOUT_MS))?.code !== 0)
       throw new CouldNotRun('harness', `${program} failed: ${lastErrorLines(started)}`);
   };
   return { folder, password: randomBytes(12).toString('hex'), start, run };

@@ -9,11 +9,11 @@ import type { Process } from '../../io/launch/process.ts';
 import { realProcess } from '../../io/real-process.ts';
 import { isObject } from '../../io/values.ts';
 import type { DatabaseKind, WrittenDatabase } from '../effects-file/flow-schema.ts';
-import type { Account, Engine, Link, ServerWorkspace } from './engine.ts';
+import type { DatabaseAccount, Engine, HarnessConnection, ServerWorkspace } from './engine.ts';
 import { MYSQL } from './mysql.ts';
 import { POSTGRES } from './postgres.ts';
-import { serverAt } from './server-url.ts';
-import { createServerWorkspace, lastErrorLines, START_MS } from './server-workspace.ts';
+import { parseServerUrl } from './server-url.ts';
+import { createServerWorkspace, lastErrorLines, SERVER_START_TIMEOUT_MS } from './server-workspace.ts';
 import { prefixOf, Tenancy } from './tenancy.ts';
 
 export const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, mysql: MYSQL };
@@ -32,8 +32,8 @@ interface Saved {
 }
 
 interface Connection {
-  readonly account: Account;
-  readonly admin: Link;
+  readonly account: DatabaseAccount;
+  readonly admin: HarnessConnection;
 }
 
 /** Returns a handler of rejections, which says what has failed. An error of a connection may have a code and no message. */
@@ -87,14 +87,14 @@ export class DatabaseServer {
   }
 
   /** What the program and the queries of the user's file log in with. */
-  async login(): Promise<Account> {
+  async login(): Promise<DatabaseAccount> {
     const account = await this.account();
     this.tenancy?.requireRights();
     return this.tenancy?.login ?? account;
   }
 
   /** What the harness administers the server with. */
-  async account(): Promise<Account> {
+  async account(): Promise<DatabaseAccount> {
     return (await this.connection()).account;
   }
 
@@ -185,7 +185,7 @@ export class DatabaseServer {
   }
 
   /** Runs `work` on the admin connection, after all earlier work. */
-  private withAdmin<T>(work: (admin: Link) => Promise<T>): Promise<T> {
+  private withAdmin<T>(work: (admin: HarnessConnection) => Promise<T>): Promise<T> {
     const done = this.adminQueue.then(async () => work((await this.connection()).admin));
     this.adminQueue = done.catch(() => {});
     return done;
@@ -241,7 +241,7 @@ export class DatabaseServer {
   }
 
   private async make(
-    create: (admin: Link, name: string) => Promise<unknown>,
+    create: (admin: HarnessConnection, name: string) => Promise<unknown>,
     name = `${this.prefix}_${++this.copies}`,
   ): Promise<string> {
     this.made.add(name);
@@ -257,7 +257,7 @@ export class DatabaseServer {
   /** The URL in the environment variable may allow several accounts, such as one with TLS and one without. They are tried in order. */
   private async connectAsGuest(variable: string): Promise<Connection> {
     const { engine, tenancy } = this;
-    const { accounts, database, unused } = serverAt(process.env[variable] ?? '', variable, engine);
+    const { accounts, database, unused } = parseServerUrl(process.env[variable] ?? '', variable, engine);
     if (unused.length > 0) tenancy?.warnings.add(`these parameters of ${variable} had no effect: ${unused.join(', ')}`);
     let lastError: unknown;
     for (const account of accounts) {
@@ -277,11 +277,11 @@ export class DatabaseServer {
     const copy = this.original && engine.startCopy?.(this.workspace, await this.original.account());
     const { server, account } = await (copy ?? engine.start(this.workspace, this.acceptsAnyLogin));
     if (this.acceptsAnyLogin) this.userForEveryLogin = account.user;
-    let admin: Link | undefined;
+    let admin: HarnessConnection | undefined;
     await server.ready(async () => {
       admin = await engine.connect(account, undefined).catch(() => undefined);
       return admin !== undefined;
-    }, START_MS);
+    }, SERVER_START_TIMEOUT_MS);
     if (admin === undefined) throw new CouldNotRun('harness', `the database did not start: ${lastErrorLines(server)}`);
     return { account, admin };
   }

@@ -3,7 +3,7 @@
  * written for exactly this form, so a change here can silently make them miss a statement.
  */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
-import { TOKEN } from './statements.ts';
+import { SQL_TOKEN } from './statements.ts';
 
 /**
  * `code` is in lower case, without comments, with one space between words and around each of `( ) , ; = := ||`, and with none
@@ -13,7 +13,7 @@ import { TOKEN } from './statements.ts';
  *   code     grant all on §0.* to §1@§2 , ann
  *   quoted   shop, Bob, %
  */
-export interface SqlCode {
+export interface NormalizedSql {
   readonly code: string;
   readonly quoted: readonly string[];
 }
@@ -27,12 +27,12 @@ const QUOTED_CATALOG_NAME = /^.pg_\w+.$/;
 /** The statement inside an executable comment of MySQL. */
 export const contentsOfComment = (comment: string): string => comment.replace(/^\/\*M?!\d*|\*\/$/g, '');
 
-export function sqlCodeOf(text: string, kind: DatabaseKind): SqlCode {
+export function normalizeSql(text: string, kind: DatabaseKind): NormalizedSql {
   const quoted: string[] = [];
   const normalize = (part: string): string =>
     part
       .replaceAll('§', '?')
-      .replace(TOKEN[kind], replaceToken)
+      .replace(SQL_TOKEN[kind], replaceToken)
       .toLowerCase()
       .replace(/[(),;]|:?=|\|\|/g, ' $& ')
       .replace(/\s+/g, ' ')
@@ -62,7 +62,7 @@ function unquoted(token: string): string {
 }
 
 /** The name that a word of the code stands for, in lower case: `bob` for `§1` in the example above. */
-export const nameIn = ({ quoted }: SqlCode, word: string): string =>
+export const resolveQuotedName = ({ quoted }: NormalizedSql, word: string): string =>
   word.replace(/§(\d+)/, (_, index: string) => quoted[Number(index)] ?? '').toLowerCase();
 
 /** `concat ( §0 , name , §1`, up to the first argument that has brackets. */
@@ -72,7 +72,7 @@ const JOINED_BY_BARS = /§\d+(?: \|\| [^ ,();]+(?: \( [^()]*\))?)*/;
 const STRING_EXPRESSION = new RegExp(`${CONCAT_CALL.source}|${JOINED_BY_BARS.source}`, 'g');
 
 /** The strings of the code. Joined strings count as one, with `%s` for a computed part: `'drop role ' || name` gives `drop role %s`. */
-export const stringsIn = ({ code, quoted }: SqlCode): readonly string[] =>
+export const stringsIn = ({ code, quoted }: NormalizedSql): readonly string[] =>
   (code.match(STRING_EXPRESSION) ?? []).map((expression) =>
     expression
       .replace(/^concat \( /, '')

@@ -54,7 +54,7 @@ const tokenOf = ({ quotedName, lineComment, values }: Lexicon): RegExp =>
   new RegExp(`(${quotedName})|${lineComment}|${BLOCK_COMMENT}|(${values.join('|')})`, 'gi');
 
 /** Matches a quoted name (group 1), a value (group 2), or a comment (no group). */
-export const TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
+export const SQL_TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
   postgres: tokenOf(POSTGRES_LEXICON),
   mysql: tokenOf(MYSQL_LEXICON),
 };
@@ -66,9 +66,9 @@ const WRAPPER = /^ ?(set statement .*?|declare .*? cursor\b.*?) for /i;
  * The statement without its comments and values, which may be secret and differ from run to run.
  * `select * from t where id in (1, 'b'); -- note` has the shape `select * from t where id in (?)`.
  */
-export const shapeOf = (text: string, dialect: DatabaseKind = 'postgres'): string =>
+export const sqlShapeOf = (text: string, dialect: DatabaseKind = 'postgres'): string =>
   text
-    .replace(TOKEN[dialect], (_, name?: string, value?: string) => name ?? (value === undefined ? ' ' : '?'))
+    .replace(SQL_TOKEN[dialect], (_, name?: string, value?: string) => name ?? (value === undefined ? ' ' : '?'))
     .replace(/\s+/g, ' ')
     .replace(WRAPPER, '')
     .replace(/\?(?: ?, ?\?)+/g, '?')
@@ -78,7 +78,7 @@ export const shapeOf = (text: string, dialect: DatabaseKind = 'postgres'): strin
 const COLUMN_LIST = /^(select) .*? (?<!extract\(\S+ )(from )/i;
 
 /** A short shape is its own name. A long one loses its list of columns, is cut off, and gets a digest: `select … from t wh… (3fa81c)`. */
-export function nameOf(shape: string): string {
+export function shortNameOfShape(shape: string): string {
   if (shape.length <= MAX_NAME) return shape;
   const digest = hash('sha256', shape).slice(0, 6);
   return `${shape.replace(COLUMN_LIST, '$1 … $2').slice(0, MAX_NAME)}… (${digest})`;
@@ -108,15 +108,15 @@ function isRead(part: string): boolean {
 const BUILT_IN_WITH_EFFECT = /\b(pg_(try_)?advisory\w+|(get|release)_lock|nextval|setval|pg_notify) ?\(/i;
 
 /** The names, in small letters, of the program's own functions that may write. A table with a trigger is there as `trigger on NAME`. */
-export type Routines = ReadonlySet<string>;
+export type WritingRoutines = ReadonlySet<string>;
 
 /** One text may hold several statements. */
 const partsOf = (shape: string): readonly string[] => shape.split(/ ?; ?/);
-const callsRoutine = (shape: string, routines: Routines): boolean =>
+const callsRoutine = (shape: string, routines: WritingRoutines): boolean =>
   [...shape.matchAll(/\b(\w+)["`]? ?\(/g)].some(([, name = '']) => routines.has(name.toLowerCase()));
 
 /** The kind of a text is the first of these that one of its statements has: commit, write, read, upkeep. */
-export function kindOf(shape: string, routines: Routines = new Set()): Kind {
+export function kindOfSqlShape(shape: string, routines: WritingRoutines = new Set()): Kind {
   const callsFunctionWithEffect = BUILT_IN_WITH_EFFECT.test(shape) || callsRoutine(shape, routines);
   const parts = partsOf(shape).filter((part) => !UPKEEP.test(part) && !READ_OF_CATALOG.test(part));
   if (parts.some((part) => /^(commit|end)\b/i.test(part))) return 'commit';
@@ -139,12 +139,12 @@ const READS_AND_WRITES = new RegExp(
 );
 
 /** Whether a write may first read and then act on what it has read, as `insert … where not exists` does. A procedure may commit, so it is left out. */
-export const isCompound = (shape: string, routines: Routines): boolean =>
-  kindOf(shape, routines) === 'write' &&
+export const readsBeforeWriting = (shape: string, routines: WritingRoutines): boolean =>
+  kindOfSqlShape(shape, routines) === 'write' &&
   partsOf(shape).every((part) => /^(insert|update|delete|merge|execute|with|select)\b/i.test(part)) &&
   (READS_AND_WRITES.test(shape) || callsRoutine(shape, routines) || firesTrigger(shape, routines));
 
-const firesTrigger = (shape: string, routines: Routines): boolean =>
+const firesTrigger = (shape: string, routines: WritingRoutines): boolean =>
   tablesOf(shape, 'write').names.some((table) => routines.has(`trigger on ${table}`));
 
 /** Only these writes are known to stay inside their transaction. A procedure, a prepared text or DDL may commit it. */

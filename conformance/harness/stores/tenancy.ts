@@ -11,17 +11,17 @@ import { excerpt } from '../../../model/excerpt.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { isObject } from '../../io/values.ts';
 import type { DatabaseKind, WrittenDatabase } from '../effects-file/flow-schema.ts';
-import type { Account, Engine, Guard, Link } from './engine.ts';
-import type { Scope } from './login-changes.ts';
+import type { DatabaseAccount, Engine, HarnessConnection, StatementGuard } from './engine.ts';
+import type { GuardScope } from './login-changes.ts';
 import { reachBeyondCopy, SYSTEM_DATABASE } from './reach-beyond-copy.ts';
 import { changesBetween, readInventory, type ServerInventory } from './server-inventory.ts';
-import { shapeOf } from './statements.ts';
+import { sqlShapeOf } from './statements.ts';
 
 /** The start of the names of one tenancy. It ends with a checksum, so that nobody else's name is taken for one of the harness. */
 export const prefixOf = (random: string): string =>
   `finality_${random}${hash('sha256', `finality ${random}`).slice(0, 8)}`;
 
-const namesBy = async (link: Link, sql: string): Promise<string[]> =>
+const namesBy = async (link: HarnessConnection, sql: string): Promise<string[]> =>
   (await link.rows(sql)).map(({ name }) => String(name));
 
 /** `reached` is a reach as `reachBeyondCopy` words it. `"server"` and `{database.name}` are a field and a placeholder of the user's file. */
@@ -48,7 +48,7 @@ const DENIED_DATABASE = /(?:database ['"]?|(?:table|routine) [`'](?=[^.]+\.))([^
 export class Tenancy {
   readonly warnings = new Set<string>();
   /** The restricted login. It is undefined if the file asks for the user's own. */
-  login: Account | undefined;
+  login: DatabaseAccount | undefined;
   /** What the program has needed beyond the restricted login, with the ways out. From then on, nothing is judged. */
   lackOfRights: string | undefined;
   private readonly engine: Engine;
@@ -56,7 +56,7 @@ export class Tenancy {
   private readonly prefix: string;
   private readonly usesServerLogin: boolean;
   private otherDatabases: readonly string[] = [];
-  private protectedLogins: Scope['protectedLogins'] = 'all';
+  private protectedLogins: GuardScope['protectedLogins'] = 'all';
   /** The statements that were let through and may have made a login, in small letters. */
   private readonly makingLogins = new Set<string>();
   private inventory: ServerInventory = new Map();
@@ -67,7 +67,7 @@ export class Tenancy {
     [this.engine, this.kind, this.prefix, this.usesServerLogin] = [engine, kind, prefix, useServerLogin];
   }
 
-  async begin(admin: Link, account: Account): Promise<void> {
+  async begin(admin: HarnessConnection, account: DatabaseAccount): Promise<void> {
     const { engine, prefix } = this;
     await admin.rows(engine.claim(prefix));
     this.otherDatabases = await namesBy(admin, engine.databases);
@@ -78,7 +78,7 @@ export class Tenancy {
     else await this.addRestrictedLogin(admin, account);
   }
 
-  private async addRestrictedLogin(admin: Link, account: Account): Promise<void> {
+  private async addRestrictedLogin(admin: HarnessConnection, account: DatabaseAccount): Promise<void> {
     const { engine, prefix } = this;
     /** The password has every class of character that a server's policy may ask for. */
     const login = { ...account, user: prefix, password: `${randomBytes(16).toString('hex')}-Zz9` };
@@ -97,7 +97,7 @@ export class Tenancy {
   }
 
   /** Returns a sentence about all that has changed on the server since the last call, if anything has. */
-  async takeChanges(admin: Link): Promise<string | undefined> {
+  async takeChanges(admin: HarnessConnection): Promise<string | undefined> {
     const before = this.inventory;
     this.inventory = await readInventory(admin, this.engine.inventoryQueries);
     const changes = changesBetween(before, this.inventory);
@@ -105,7 +105,7 @@ export class Tenancy {
   }
 
   /** Drops the restricted login and every database with the prefix. In MySQL the program may have made some of its own. */
-  async end(admin: Link): Promise<void> {
+  async end(admin: HarnessConnection): Promise<void> {
     const { engine, prefix } = this;
     for (const name of await namesBy(admin, engine.databases))
       if (new RegExp(`^${prefix}_\\w+$`).test(name)) await engine.drop(admin, name).catch(() => {});
@@ -119,7 +119,7 @@ export class Tenancy {
   }
 
   /** Returns the guard of one connection to the database `copy`. `refused` gets the reason for each statement that reaches further or lacks rights. */
-  guard(copy: string, refused: (why: string) => void): Guard {
+  guard(copy: string, refused: (why: string) => void): StatementGuard {
     let isRestricted = false;
     /** An error of the server is taken to belong to the text that was checked last. */
     let latestText = '';
@@ -152,9 +152,9 @@ export class Tenancy {
         return reached && refuse(reached);
       },
       failed: (code, message) => {
-        if (!isRestricted || !this.engine.denials.includes(code)) return;
+        if (!isRestricted || !this.engine.accessDeniedCodes.includes(code)) return;
         const reached = this.reachOfDenial(copy, latestText, message);
-        const statement = excerpt(shapeOf(latestText, this.kind));
+        const statement = excerpt(sqlShapeOf(latestText, this.kind));
         if (reached !== undefined) refuse(reached);
         else lack(`the statement \`${statement}\` needs more than rights on the copy (${message}). Leave it out`);
       },
@@ -174,25 +174,25 @@ export class Tenancy {
   }
 
   /** All logins that exist, except those that an earlier setup has made and that no other database has come to use. */
-  private async loginsToKeep(admin: Link): Promise<readonly string[]> {
-    const { logins, loginsInUse, loginsOfSetups } = this.engine;
+  private async loginsToKeep(admin: HarnessConnection): Promise<readonly string[]> {
+    const { logins, loginsInUse, loginsMadeBySetup: loginsOfSetups } = this.engine;
     const ofSetups = await namesBy(admin, loginsOfSetups).catch((): string[] => []);
     const others = (await namesBy(admin, logins)).filter((name) => !ofSetups.includes(name));
     return [...others, ...(await namesBy(admin, loginsInUse))];
   }
 
   /** Marks the logins that the setup has made, so that the next run lets the setup drop them and make them again. */
-  private async markNewLogins(admin: Link): Promise<void> {
+  private async markNewLogins(admin: HarnessConnection): Promise<void> {
     const { engine, protectedLogins, makingLogins, prefix } = this;
     if (protectedLogins === 'all' || makingLogins.size === 0) return;
     const words = new Set([...makingLogins].flatMap((text) => text.match(/[\w$-]+/g) ?? []));
     for (const name of await namesBy(admin, engine.logins))
       if (name !== prefix && !protectedLogins.includes(name) && words.has(name.toLowerCase()))
-        await engine.markAsOfSetup(admin, name);
+        await engine.markLoginAsMadeBySetup(admin, name);
   }
 
   /** Drops the databases and logins of tenancies that have ended without `end`, as after a kill. */
-  private async removeLeftovers(admin: Link): Promise<void> {
+  private async removeLeftovers(admin: HarnessConnection): Promise<void> {
     const { engine, otherDatabases } = this;
     const logins = await namesBy(admin, engine.logins).catch(() => []);
     for (const name of otherDatabases)
@@ -202,7 +202,7 @@ export class Tenancy {
   }
 
   /** A tenancy claims its prefix before it makes anything, and the server ends the claim with the connection. */
-  private async isLeftover(admin: Link, name: string): Promise<boolean> {
+  private async isLeftover(admin: HarnessConnection, name: string): Promise<boolean> {
     const [, prefix, random = ''] = /^(finality_([\da-f]{12})[\da-f]{8})(_\w+)?$/.exec(name) ?? [];
     return prefix === prefixOf(random) && (await admin.rows(this.engine.claims(prefix))).length === 0;
   }

@@ -6,7 +6,7 @@ import { hash } from 'node:crypto';
 import type { StatementResponse } from '../events/events.ts';
 import { hasReturnedRows, reportsChangedRows } from '../events/events.ts';
 import type { Statement } from './engine.ts';
-import { kindOf, type Routines } from './statements.ts';
+import { kindOfSqlShape, type WritingRoutines } from './statements.ts';
 
 /** Without autocommit, MySQL is always in a transaction, so only the text shows where one ends. */
 const ENDS_TRANSACTION = /^\s*((xa\s+)?(commit|rollback(?!.*\bto\b))|end)\b/i;
@@ -58,12 +58,12 @@ export class Transaction {
    *
    * `routines` are the program's own functions that may write, so that a select which calls one counts as a write.
    */
-  fingerprint(shapeOf: (text: string) => string, routines: Routines): string {
+  fingerprint(shapeOf: (text: string) => string, routines: WritingRoutines): string {
     const [shapes, rows] = [new Set<string>(), new Set<string>()];
     for (const { text, response } of this.statements) {
       const shape = shapeOf(text);
       const isWriteWithRows =
-        response !== undefined && hasReturnedRows(response) && kindOf(shape, routines) === 'write';
+        response !== undefined && hasReturnedRows(response) && kindOfSqlShape(shape, routines) === 'write';
       const mayHaveChangedRows = isWriteWithRows || (response !== undefined && reportsChangedRows(response));
       shapes.add(`${mayHaveChangedRows} ${shape}`);
       if (isWriteWithRows) rows.add(`${response.rowCount} ${response.firstRow}`);

@@ -19,7 +19,7 @@ export interface StatementValues {
 }
 
 /** A message may be cut off, or may have a form that the decoder does not know. It then has no values. */
-export function unlessMalformed<Item>(decode: () => readonly Item[]): readonly Item[] {
+export function emptyIfMalformed<Item>(decode: () => readonly Item[]): readonly Item[] {
   try {
     return decode();
   } catch {

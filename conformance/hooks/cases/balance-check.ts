@@ -5,8 +5,8 @@
 
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Order } from '../record/facts.ts';
-import { type HookViolation, RULE_OF } from '../record/violation.ts';
-import { confirmedAfterLag } from '../trial/retried.ts';
+import { type HookViolation, RULE_OF_HOOK } from '../record/violation.ts';
+import { findingIfItLasts } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { Account, WritingHook } from './account.ts';
 import { Funds } from './funds.ts';
@@ -28,7 +28,7 @@ export interface Experiment {
 
 async function brokenInvariant({ driver }: HooksTrial): Promise<string | undefined> {
   const { audit } = driver.fixture.books;
-  return audit && confirmedAfterLag(audit);
+  return audit && findingIfItLasts(audit);
 }
 
 export class BalanceCheck {
@@ -71,7 +71,7 @@ export class BalanceCheck {
     await this.expectRightBalance(experiment);
     if (trial.driver.accounts !== undefined) return;
     const open = account.openReservations;
-    for (const order of open) await account.finish('release', order);
+    for (const order of open) await account.callUntilDone('release', order);
     if (open[0] !== undefined)
       await this.expectRightBalance({
         what: 'one release of each open reservation',
@@ -89,8 +89,8 @@ export class BalanceCheck {
         order,
       );
     /** This compares the ledger, and fails the case by itself. */
-    await money.afterCalls();
-    verdict.pass(RULE_OF[blamed], `the balance is right after ${what}`);
+    await money.compareAfterCalls();
+    verdict.notePassed(RULE_OF_HOOK[blamed], `the balance is right after ${what}`);
   }
 
   /** Returns what the invariants (`audit`), or else the measured funds, still show to be wrong after the time that a balance may lag. */
@@ -98,6 +98,6 @@ export class BalanceCheck {
     const { measuredFunds } = this;
     const broken = await brokenInvariant(this.trial);
     if (broken !== undefined) return { saw: broken, isOfInvariant: true };
-    return measuredFunds && confirmedAfterLag(() => measuredFunds.mismatch(blamed));
+    return measuredFunds && findingIfItLasts(() => measuredFunds.mismatch(blamed));
   }
 }

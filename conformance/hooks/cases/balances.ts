@@ -29,7 +29,7 @@ async function tryCall(
   const order = await account.beginExperiment(transition);
   await account.addSecondHold();
   if (restarts) await trial.driver.kill();
-  await (isDuplicate ? trial.driver.call(call, order) : account.finish(call, order));
+  await (isDuplicate ? trial.driver.call(call, order) : account.callUntilDone(call, order));
   const outOfOrder =
     state === 'new' ? 'a release without a hold' : `a ${hook} that followed the ${path.at(-1)} of its key`;
   const repeat = restarts ? `a ${hook} that was repeated after a restart` : `a repeated ${hook}`;

@@ -18,9 +18,9 @@ import type { HooksClock } from '../time/hooks-clock.ts';
 import { rerunOnOneProcess } from '../trial/one-process.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { NO_DEFINITE_RESPONSE } from './skipped-silence.ts';
-import { LIFT_THE_FENCE, noteGap, unfencedGap } from './time-skips.ts';
+import { gapWithoutFence, LONG_SKIPS_ADVICE, noteClockGap } from './time-skips.ts';
 
-const REMEDY = `write into \`dataDir\` or into a store that the test starts, ${LIFT_THE_FENCE}`;
+const REMEDY = `write into \`dataDir\` or into a store that the test starts, ${LONG_SKIPS_ADVICE}`;
 
 /** A job that has met an error may have left its later work undone, such as a wrong sweep. */
 function noteInterference(trial: HooksTrial, fence: Fence, hasStopped: boolean): void {
@@ -32,12 +32,12 @@ function noteInterference(trial: HooksTrial, fence: Fence, hasStopped: boolean):
   if (refused === undefined && !hasStopped) return;
   const what = refused === undefined ? ignoredText(fence) : `the hooks were kept from ${refused}`;
   const line = `all that holds and keys must outlast, since ${what}, which is outside the test, while the clock was ahead: ${REMEDY}`;
-  noteGap(trial, { line, unmovedClock: 'store' });
+  noteClockGap(trial, { line, unmovedClock: 'store' });
 }
 
 /** Ends the case without a verdict. A case that had a clock only to shorten its waits is rerun in real time. */
 function giveUp(trial: HooksTrial, why: string): never {
-  trial.driver.accounts?.forgetFailure();
+  trial.driver.accounts?.forgetFailedOpening();
   if (trial.runSetup.isClockForJobs)
     trial.rerun(why, { clock: 'real', isClockForJobs: false, resumesTime: false }, { isClockUnusable: true });
   trial.withdrawFailures();
@@ -58,8 +58,8 @@ function warnOfViolation(trial: HooksTrial, fence: Fence, failure: HookFailure, 
 /** Judges the error that has ended the case. It returns normally if the fence cannot be the reason. */
 function judgeErrorBehindFence(trial: HooksTrial, clock: HooksClock, fence: Fence, error: unknown): void {
   const { failure } = trial;
-  if (clock.isHeldBack) {
-    noteGap(trial, unfencedGap(fence));
+  if (clock.wasSkipCapped) {
+    noteClockGap(trial, gapWithoutFence(fence));
     giveUp(trial, `no more time can be skipped, since ${fence.whyNot}`);
   }
   if (!hasInterfered(fence) || (failure === undefined && error instanceof RerunRequest)) return;
@@ -81,6 +81,6 @@ export async function judgedBehindFence(trial: HooksTrial, run: () => Promise<vo
     judgeErrorBehindFence(trial, clock, clock.fence, error);
     throw error;
   }
-  if (clock.isHeldBack) noteGap(trial, unfencedGap(clock.fence));
+  if (clock.wasSkipCapped) noteClockGap(trial, gapWithoutFence(clock.fence));
   noteInterference(trial, clock.fence, trial.findings.hasStoppedInSkip && clock.fence.ignored.length > 0);
 }

@@ -3,10 +3,10 @@
  * with the needs `['holds', 'kills']` is skipped for post-only hooks, and for hooks that run already at a URL.
  */
 import type { CaseRow } from '../../harness/case-row.ts';
-import { applicable, atRequest } from '../interruptions/table.ts';
-import { RULE_OF } from '../record/violation.ts';
+import { applicableRows, requestFaultRow } from '../interruptions/table.ts';
+import { RULE_OF_HOOK } from '../record/violation.ts';
 import type { CaseDemands, HooksTrial } from '../trial/trial.ts';
-import { NO_STORE } from './store-faults.ts';
+import { WHY_NO_STORE } from './store-faults.ts';
 
 /** Returns why a case with this need does not apply, or null if the hooks meet the need. */
 type Need = (trial: HooksTrial) => string | null;
@@ -23,7 +23,7 @@ const NEEDS_BEFORE_START = {
   database({ setup, findings }) {
     const { stores, vendorService } = setup.backends;
     const mayWriteToService = vendorService !== undefined && !findings.speaksOnlyHttp;
-    return stores.size > 0 || mayWriteToService ? null : NO_STORE;
+    return stores.size > 0 || mayWriteToService ? null : WHY_NO_STORE;
   },
   /** The hooks have a real store or a real service. */
   server({ setup }) {
@@ -47,7 +47,7 @@ const NEEDS = {
       : null,
   /** The user has not left out the fault by which the provider declines a request. */
   refusals: (trial) =>
-    applicable([atRequest('refused')], trial, 'post').length > 0 ? null : 'the file leaves out "refused"',
+    applicableRows([requestFaultRow('refused')], trial, 'post').length > 0 ? null : 'the file leaves out "refused"',
   /** A ledger or an invariant shows the balances, or `funds.ts` can measure one. */
   balance({ driver, seesBalances, canReserve, setup }) {
     const canMeasureFunds = canReserve && !driver.sendsRequests && setup.books.sampleAct === undefined;
@@ -74,7 +74,7 @@ export function defineCase(id: string, title: string, needs: HooksCase['needs'],
   return {
     id: `hooks-${id}`,
     title,
-    clauses: Object.values(RULE_OF).filter((rule) => rule !== RULE_OF.reverse || needs.includes('reverse')),
+    clauses: Object.values(RULE_OF_HOOK).filter((rule) => rule !== RULE_OF_HOOK.reverse || needs.includes('reverse')),
     hint: 'see the duties in docs/hooks.md',
     needs,
     clockForJobs: 'on demand',

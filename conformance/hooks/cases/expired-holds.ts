@@ -15,7 +15,7 @@ import type { Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { hasInvariant } from '../setup/setup.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { untilBooked } from './job-faults.ts';
+import { untilMoneyMoved } from './job-faults.ts';
 
 const USUAL_AMOUNT = 2_000;
 /** A job has so long to move the money of a call. */
@@ -34,7 +34,7 @@ export interface ExpiringHold {
 }
 
 /** Returns the sizes of an account and its order, in the order in which they are tried. A third of the funds is room for a fee. */
-function sizesToTry({ setup: { books } }: HooksTrial, { scale, hasFree }: Accounts): readonly Size[] {
+function sizesToTry({ setup: { books } }: HooksTrial, { scale, showsFreeFunds: hasFree }: Accounts): readonly Size[] {
   const amount = Math.max(2, scale.amountFor(USUAL_AMOUNT));
   /** Accounts without free funds cover any orders. */
   if (hasFree !== true) return [{ funds: scale.funds, amount }];
@@ -53,9 +53,9 @@ async function abandonedHold(
     const charge = { account: newAccount(funds), amount };
     const order = driver.furtherOrder({}, charge);
     const outcome = await driver.untilDone('reserve', order);
-    await untilBooked(trial, order);
-    money.giveUpAccountOf(order);
-    jobs.abandon(order);
+    await untilMoneyMoved(trial, order);
+    money.markUnpredictable(order);
+    jobs.letHoldExpire(order);
     if (outcome === 'done') return { order, charge };
   }
   return undefined;
@@ -86,7 +86,7 @@ async function lastingDifference(
     return difference === undefined;
   };
   if (await isRight()) return undefined;
-  if (jobs.movesAllClocks) await jobs.skip(JOB_MS, isRight);
+  if (jobs.movesAllClocks) await jobs.skipTime(JOB_MS, isRight);
   await waitUntil(isRight, MAX_LAG_MS);
   return difference;
 }
@@ -121,6 +121,6 @@ export async function endExpiredHolds(trial: HooksTrial, holds: readonly Expirin
   for (const hold of holds) {
     await endExpiredHold(trial, hold);
     /** The calls have put the account back among the usual comparisons. */
-    trial.money.giveUpAccountOf(hold.order);
+    trial.money.markUnpredictable(hold.order);
   }
 }

@@ -6,26 +6,26 @@
  * keys and payments meanwhile. They are posted in *stages*, since a token or a certificate of the test system may expire on the way. A stage
  * is judged only if a new order still works.
  */
-import { DAY, HOUR, lengthText, MINUTE, SECOND } from '../../harness/effects-file/lengths.ts';
+import { DAY, durationAsText, HOUR, MINUTE, SECOND } from '../../harness/effects-file/lengths.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { leaveOneReplica } from '../interruptions/replicas.ts';
 import type { Order } from '../record/facts.ts';
-import type { Suspect } from '../record/violation.ts';
+import type { SuspectedBug } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { USUAL_HOLD_MS } from '../trial/driver.ts';
 import { holdIfAccepted, longestHoldMs } from '../trial/hold-lengths.ts';
 import { compareAtEnd, endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { untilBooked } from './job-faults.ts';
+import { untilMoneyMoved } from './job-faults.ts';
 import { gapIfWeeksMustNotPass } from './long-skips.ts';
 import {
-  expectTimeLeft,
-  LEFT_MS,
-  noteGap,
+  expectHoldTimeLeft,
+  HOLD_LEFT_MS,
+  noteClockGap,
   paysNewOrder,
   restartIfBalancesShow,
   skipAndNoteGaps,
-  touchAccount,
+  useAccountAgain,
 } from './time-skips.ts';
 
 /** With the ten minutes, a hold whose whole days the hooks drop lasts long enough to be made, and then ends too early. */
@@ -38,10 +38,10 @@ const USUAL_SKIP_MS = 26 * HOUR;
 /** The longest delay of `setTimeout`, and the most milliseconds that fit into 32 bits. It is 24.8 days. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
-const ENDS_EARLY: Suspect = { hook: 'reserve', code: 'hooks/hold-ends-early' };
+const ENDS_EARLY: SuspectedBug = { hook: 'reserve', code: 'hooks/hold-ends-early' };
 
 const stoppedWorking = (passedMs: number): string =>
-  `a hold that ends too early, once ${lengthText(passedMs)} had passed, since the hooks then paid no new order either: let the tokens and certificates of the test last 40 days`;
+  `a hold that ends too early, once ${durationAsText(passedMs)} had passed, since the hooks then paid no new order either: let the tokens and certificates of the test last 40 days`;
 
 export interface LongHold {
   readonly order: Order;
@@ -58,7 +58,7 @@ async function longHold(trial: HooksTrial, clock: HooksClock, holdMs: number): P
   const order = await holdIfAccepted(trial, holdMs);
   if (order === undefined) return undefined;
   trial.driver.note('timer', `the reservation of ${order.name} was asked for ${holdMs / SECOND} s`, order);
-  await untilBooked(trial, order);
+  await untilMoneyMoved(trial, order);
   return { order, since };
 }
 
@@ -69,7 +69,7 @@ async function longHold(trial: HooksTrial, clock: HooksClock, holdMs: number): P
 export async function holdOfTwoDays(trial: HooksTrial, clock: HooksClock): Promise<LongHold | undefined> {
   const hold = await longHold(trial, clock, TWO_DAYS_MS);
   if (hold === undefined) return undefined;
-  if (trial.driver.accounts === undefined) return touchAccount(trial, hold.order).then(() => hold);
+  if (trial.driver.accounts === undefined) return useAccountAgain(trial, hold.order).then(() => hold);
   const neighbour = trial.driver.furtherOrder({ act: hold.order.call.act });
   await trial.driver.untilDone('reserve', neighbour);
   trial.driver.note(
@@ -77,9 +77,9 @@ export async function holdOfTwoDays(trial: HooksTrial, clock: HooksClock): Promi
     `${neighbour.name} is on the same account, and was asked for ${neighbour.call.holdMs / SECOND} s`,
     hold.order,
   );
-  await untilBooked(trial, neighbour);
-  trial.jobs.abandon(neighbour);
-  trial.money.forget(neighbour);
+  await untilMoneyMoved(trial, neighbour);
+  trial.jobs.letHoldExpire(neighbour);
+  trial.money.ignoreAccountOf(neighbour);
   return { ...hold, neighbour };
 }
 
@@ -88,10 +88,10 @@ async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passe
   /** The balance comes first, since the post of a hold that has ended may take the money anew. */
   const difference = await trial.money.lastingDifference(order);
   const outcome = await trial.driver.untilDone('post', order);
-  trial.money.forget(order);
+  trial.money.ignoreAccountOf(order);
   if (outcome === 'done' && difference === undefined) return true;
   const sign = outcome === 'done' ? 'the balance did not show' : `post returned "${outcome}" for`;
-  const text = `${sign} a hold that was ${lengthText(passedMs)} old, and the file does not say how long the API keeps a hold: give the service "expires": { "hold": LENGTH }, with a length such as "7d"`;
+  const text = `${sign} a hold that was ${durationAsText(passedMs)} old, and the file does not say how long the API keeps a hold: give the service "expires": { "hold": LENGTH }, with a length such as "7d"`;
   trial.remark('hold-length-not-stated', text);
   return false;
 }
@@ -101,14 +101,14 @@ export async function expectHoldKept(
   trial: HooksTrial,
   clock: HooksClock,
   hold: LongHold,
-  suspect?: Suspect,
+  suspect?: SuspectedBug,
 ): Promise<boolean> {
   const { order, since, neighbour } = hold;
   const { money, verdict, setup } = trial;
   const passedMs = clock.now - since;
   if (neighbour !== undefined) await trial.driver.untilDone('release', neighbour);
-  await touchAccount(trial, order);
-  expectTimeLeft(clock, expiryOf(hold));
+  await useAccountAgain(trial, order);
+  expectHoldTimeLeft(clock, expiryOf(hold));
   const { ownRoutes, statedHoldMs } = setup.program;
   if (ownRoutes !== undefined && statedHoldMs === Infinity) return warnIfUnstatedHoldHasEnded(trial, order, passedMs);
   const difference = await money.lastingDifference(order);
@@ -117,9 +117,9 @@ export async function expectHoldKept(
     verdict.report({ ...(suspect ?? ENDS_EARLY), saw: `After ${passed}, the account ${difference}.` }, order);
   trial.driver.history.add({ type: 'outlived a wait', order });
   await verdict.blaming(suspect, () => endOrder(trial, order, 'post'));
-  await untilBooked(trial, order);
+  await untilMoneyMoved(trial, order);
   await money.compareAccountOf(order);
-  money.forget(order);
+  money.ignoreAccountOf(order);
   return true;
 }
 
@@ -147,18 +147,18 @@ async function postInStages(trial: HooksTrial, clock: HooksClock, lengthsMs: rea
     if (hold !== undefined) holds.push(hold);
     else
       findings.gaps.add(
-        `a hold of ${lengthText(holdMs)}, which reserve has declined although it has accepted one at least as long`,
+        `a hold of ${durationAsText(holdMs)}, which reserve has declined although it has accepted one at least as long`,
       );
   }
   for (const hold of holds) {
     const { holdMs } = hold.order.call;
-    const text = `the clock moves on, until a reservation for ${lengthText(holdMs)} has ${LEFT_MS / SECOND} s left`;
-    await skipAndNoteGaps(trial, clock, expiryOf(hold) - LEFT_MS, text);
+    const text = `the clock moves on, until a reservation for ${durationAsText(holdMs)} has ${HOLD_LEFT_MS / SECOND} s left`;
+    await skipAndNoteGaps(trial, clock, expiryOf(hold) - HOLD_LEFT_MS, text);
     if (!(await stillWorks(trial))) {
       findings.gaps.add(stoppedWorking(holdMs));
       findings.hasStoppedInSkip = true;
       clock.resumeNoLaterThan(skippedBefore);
-      driver.accounts?.forgetFailure();
+      driver.accounts?.forgetFailedOpening();
       return money.stopComparing();
     }
     if (hold === holds.at(-1)) await restartIfBalancesShow(trial);
@@ -170,12 +170,12 @@ async function postInStages(trial: HooksTrial, clock: HooksClock, lengthsMs: rea
 export async function tryLongHolds(trial: HooksTrial, clock: HooksClock): Promise<void> {
   const { driver, money } = trial;
   await compareAtEnd(trial);
-  for (const order of driver.history.orders) money.forget(order);
+  for (const order of driver.history.orders) money.ignoreAccountOf(order);
   driver.beginTrace();
   const longestMs = await longestHoldMs(trial, LONGEST_HOLD_MS);
   if (longestMs <= USUAL_HOLD_MS || !(await expectNoOverflow(trial, clock, longestMs))) return;
   const gap = longestMs > USUAL_SKIP_MS ? gapIfWeeksMustNotPass(trial) : undefined;
-  if (gap !== undefined) return noteGap(trial, gap);
+  if (gap !== undefined) return noteClockGap(trial, gap);
   await leaveOneReplica(trial);
   await postInStages(trial, clock, [...EARLIER_STAGES_MS.filter((ms) => ms < longestMs), longestMs]);
 }

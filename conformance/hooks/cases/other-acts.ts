@@ -61,7 +61,7 @@ export async function unusualActs(trial: HooksTrial): Promise<void> {
 
 async function varyEachField(trial: HooksTrial): Promise<void> {
   const first = await postedOrder(trial);
-  const record = leavesOf(await trial.driver.fieldsOf(first));
+  const record = leavesOf(await trial.driver.recordsOfOrder(first));
   const variations = leavesOf(first.call.act, 'act').flatMap((field) => variationsOf(field, record));
   let hasCompared = false;
   for (const variation of variations) if (await payVariation(trial, first, variation)) hasCompared = true;
@@ -115,7 +115,7 @@ async function payVariation(trial: HooksTrial, first: Order, variation: Variatio
   for (const hook of trial.canReserve ? (['reserve', 'post'] as const) : (['post'] as const)) {
     const called = await driver.call(hook, order);
     if (called.outcome !== 'done') break;
-    if (hook === 'reserve') driver.takeResponse(called);
+    if (hook === 'reserve') driver.advancePhase(called);
     if (await expectNewValueInBooks(trial, called, variation)) hasCompared = true;
   }
   return hasCompared;
@@ -125,7 +125,7 @@ async function payVariation(trial: HooksTrial, first: Order, variation: Variatio
 async function expectNewValueInBooks(trial: HooksTrial, called: CompletedCall, variation: Variation): Promise<boolean> {
   const { pathInAct, pathInBooks, usualValue, newValue } = variation;
   const { hook, order } = called;
-  const record = new Map(leavesOf(await trial.driver.fieldsOf(order)));
+  const record = new Map(leavesOf(await trial.driver.recordsOfOrder(order)));
   const found = record.get(pathInBooks);
   /** The field may be filled only by the post. So a hold is suspect only if it shows the value of the first order. */
   if (found === undefined || (hook === 'reserve' && !isEqualValue(found, usualValue))) return false;

@@ -10,7 +10,7 @@ import type { CallToMake, Order } from '../record/facts.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { DELAYED_WRITES } from './races.ts';
-import { callAndEnd } from './repeats.ts';
+import { callThenEndOrder } from './repeats.ts';
 
 /** A race is hit only by chance, so each is tried so often. */
 const ROUNDS = 4;
@@ -22,7 +22,7 @@ const POLLS_UNTIL_IDLE = 6;
 const HEAD_START_MS = 50;
 
 /** Takes each order to its end by the given call. All orders take each step at once, with so many copies of each call. */
-export async function endTogether(
+export async function endOrdersAtOnce(
   trial: HooksTrial,
   ends: ReadonlyMap<Order, 'post' | 'release'>,
   copies: number,
@@ -43,7 +43,7 @@ const endOfNth = ({ canReserve }: HooksTrial, index: number) => (canReserve && i
 /** `hooks-at-once`: concurrent copies of one call must make one hold or one effect. The first order is released, and the others are posted. */
 export async function copiesAtOnce(trial: HooksTrial): Promise<void> {
   for (let round = 0; round < ROUNDS; round++)
-    await endTogether(trial, new Map([[trial.driver.newOrder(), endOfNth(trial, round)]]), COPIES);
+    await endOrdersAtOnce(trial, new Map([[trial.driver.newOrder(), endOfNth(trial, round)]]), COPIES);
 }
 
 /** `hooks-side-by-side`: four orders take each step at the same time, and must not disturb each other. The first of them is released. */
@@ -51,7 +51,7 @@ export async function ordersSideBySide(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
   for (let round = 0; round < ROUNDS; round++) {
     const orders = [driver.newOrder(), driver.furtherOrder(), driver.furtherOrder(), driver.furtherOrder()];
-    await endTogether(trial, new Map(orders.map((order, index) => [order, endOfNth(trial, index)])), 1);
+    await endOrdersAtOnce(trial, new Map(orders.map((order, index) => [order, endOfNth(trial, index)])), 1);
   }
 }
 
@@ -64,7 +64,7 @@ async function releaseBeforeReserve(trial: HooksTrial, beforeReserve?: () => unk
       await untilIdle(POLLS_UNTIL_IDLE, trial.driver.fixture.watchProcesses());
     }
     await beforeReserve?.();
-    await callAndEnd(trial, order, transitionIn('overtaken', 'reserve'));
+    await callThenEndOrder(trial, order, transitionIn('overtaken', 'reserve'));
   }
 }
 

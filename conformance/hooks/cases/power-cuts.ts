@@ -11,7 +11,7 @@ import { applyEvents, possibleTransitions } from '../interruptions/transitions.t
 import { transitionIn } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { callAndEnd } from './repeats.ts';
+import { callThenEndOrder } from './repeats.ts';
 
 /** A payment must still be found, and a released key must stay closed. */
 const AFTER_END = [
@@ -39,7 +39,7 @@ async function openAccounts(trial: HooksTrial, firstOrder: Order): Promise<void>
   await trial.calls.untilDefinite('lookUp', firstOrder);
   await stopAll(trial, async () => {
     await driver.fixture.connection.kill();
-    const folder = await options.power?.startOver(driver.fixture.dataDir);
+    const folder = await options.power?.killAndMarkDurable(driver.fixture.dataDir);
     if (folder?.hasStaleHandles === true) money.stopComparing();
   });
 }
@@ -57,7 +57,7 @@ export async function cutPowerAfterEachWrite(trial: HooksTrial): Promise<void> {
       driver.beginTrace();
       for (const event of transition.path) await applyEvents(trial, order, [event]).then(() => cutPower(trial));
       await trial.calls.untilDefinite('lookUp', order);
-      await callAndEnd(trial, order, transition);
+      await callThenEndOrder(trial, order, transition);
     }
   });
 }

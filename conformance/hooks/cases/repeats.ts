@@ -4,7 +4,7 @@
  */
 
 import { sleep } from '../../io/clock.ts';
-import { applyEvents, lastHookOf, orderFor, orderIn, possibleTransitions } from '../interruptions/transitions.ts';
+import { applyEvents, hookThatEnds, orderForPath, orderIn, possibleTransitions } from '../interruptions/transitions.ts';
 import { type OrderMachineState, type Transition, transitionsIn, usualTransitionOf } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
@@ -23,7 +23,7 @@ export async function plainOrders(trial: HooksTrial): Promise<void> {
   if (trial.canReserve) await trial.calls.once('reserve', order);
   for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.calls.untilDefinite(hook, order);
   await trial.calls.checkBooks(order);
-  if (trial.canReserve) await callAndEnd(trial, await heldOrder(trial), usualTransitionOf('release'));
+  if (trial.canReserve) await callThenEndOrder(trial, await heldOrder(trial), usualTransitionOf('release'));
 }
 
 /** `hooks-hold-lasts`: a hold must still be there for its post after some seconds. They pass in real time unless all clocks can move. */
@@ -39,14 +39,14 @@ export async function holdLasts(trial: HooksTrial): Promise<void> {
 }
 
 /** Makes the call of the transition, ends the order, and expects it to be paid once or to be released permanently. */
-export async function callAndEnd(
+export async function callThenEndOrder(
   trial: HooksTrial,
   order: Order,
   { call, state, isDuplicate }: Transition,
 ): Promise<void> {
   /** The kit repeats a release until that is definite. */
   await (isDuplicate && call !== 'release' ? trial.calls.once(call, order) : trial.calls.untilDefinite(call, order));
-  if (lastHookOf(order, 'post') === 'release') {
+  if (hookThatEnds(order, 'post') === 'release') {
     const codeIfHeld = call === 'reserve' ? 'hooks/revived' : 'hooks/hold-left';
     return expectReleased(trial, order, state === 'overtaken' ? 'hooks/overtaken' : codeIfHeld);
   }
@@ -62,7 +62,7 @@ const transitionsOf = (trial: HooksTrial, ...states: readonly OrderMachineState[
 /** `hooks-repeats`: an order in each state gets each duplicate. */
 export async function repeatEveryCall(trial: HooksTrial): Promise<void> {
   for (const transition of transitionsOf(trial, 'held', 'posted', 'released'))
-    if (transition.isDuplicate) await callAndEnd(trial, await orderIn(trial, transition), transition);
+    if (transition.isDuplicate) await callThenEndOrder(trial, await orderIn(trial, transition), transition);
 }
 
 export const serviceNotKilled = (why: string): string =>
@@ -74,13 +74,13 @@ async function restartService(trial: HooksTrial, stop: 'killed' | 'stopped by SI
   const paid = await postedOrder(trial);
   /** A baseline names a bug by the first violation. A lost record of a release is the bug of `release`, so the overtaken key comes first. */
   for (const each of transitionsOf(trial, 'held', 'overtaken', 'released', 'posted'))
-    waiting.set(each, await applyEvents(trial, orderFor(trial, each.path), each.path));
+    waiting.set(each, await applyEvents(trial, orderForPath(trial, each.path), each.path));
   if (stop !== 'killed') await trial.driver.terminateService();
   await trial.driver.killService();
   /** A client of the hooks may need some tries until it has connected again. */
   await trial.calls.untilDefinite('lookUp', paid);
   await trial.money.compareAll(undefined, `After the service was ${stop} and started again`);
-  for (const [transition, order] of waiting) await callAndEnd(trial, order, transition);
+  for (const [transition, order] of waiting) await callThenEndOrder(trial, order, transition);
 }
 
 /** `hooks-restarts`: the hooks are killed in each state, before each call. Then their service is killed, and stopped, if it may be. */
@@ -91,7 +91,7 @@ export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
   for (const transition of all.toSorted((one, other) => Number(other.isDuplicate) - Number(one.isDuplicate))) {
     const order = await orderIn(trial, transition);
     await trial.driver.kill();
-    await callAndEnd(trial, order, transition);
+    await callThenEndOrder(trial, order, transition);
   }
   const whyNot = trial.findings.whyServiceIsNotKilled;
   if (trial.mayKillService)

@@ -7,10 +7,10 @@
  */
 
 import type { Order } from '../record/facts.ts';
-import { hasDefiniteOutcome, retried } from '../trial/retried.ts';
+import { hasDefiniteOutcome, retryUntil } from '../trial/retried.ts';
 import { heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { untilBooked } from './job-faults.ts';
+import { untilMoneyMoved } from './job-faults.ts';
 
 /**
  * Returns why the service does not count as surviving, or undefined if it does. The hooks may know the payment from a store of their own,
@@ -19,7 +19,7 @@ import { untilBooked } from './job-faults.ts';
 async function lossInRestart(trial: HooksTrial, paid: Order, reserved: Order): Promise<string | undefined> {
   await trial.driver.killService();
   /** A client of the hooks may need some tries until it has connected again. */
-  const { outcome, sent } = await retried(() => trial.driver.call('lookUp', paid), hasDefiniteOutcome);
+  const { outcome, sent } = await retryUntil(() => trial.driver.call('lookUp', paid), hasDefiniteOutcome);
   if (outcome !== 'done') return `lookup returns "${outcome}" for a payment from before the restart`;
   const isKnownToService = sent.some(({ status = 500 }) => status < 300);
   const outcomeOfPost = await trial.driver.untilDone('post', reserved);
@@ -34,7 +34,7 @@ async function lossInRestart(trial: HooksTrial, paid: Order, reserved: Order): P
 /** Returns a paid order and a reserved one. The restart must not kill a job that is still booking one of them. */
 export async function ordersBeforeRestart(trial: HooksTrial): Promise<readonly [paid: Order, reserved: Order]> {
   const orders = [await postedOrder(trial), await heldOrder(trial)] as const;
-  for (const order of orders) await untilBooked(trial, order);
+  for (const order of orders) await untilMoneyMoved(trial, order);
   return orders;
 }
 

@@ -8,7 +8,7 @@
 
 import { RerunRequest } from '../../harness/trial.ts';
 import { sleep } from '../../io/clock.ts';
-import type { Code } from '../record/violation.ts';
+import type { ViolationCode } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { areBooksRelayed } from '../trial/may-skip.ts';
 import { postedOrder } from '../trial/steps.ts';
@@ -18,7 +18,7 @@ import type { HooksCase } from './case.ts';
 const NEEDS_REAL_TIME = 'the case has not passed with the clock of the hooks ahead, so it must wait in real time';
 
 /** Right hooks respond so if their service turns away a request from the future. */
-export const NO_DEFINITE_RESPONSE: readonly Code[] = ['hooks/never-clear', 'hooks/throws'];
+export const NO_DEFINITE_RESPONSE: readonly ViolationCode[] = ['hooks/never-clear', 'hooks/throws'];
 
 const onlyOnMovedClock = (id: string, saw: string): string =>
   `hooks whose clock is some seconds ahead of their servers, since ${id} has passed only in real time: if clocks may differ so in production, look into this failure: ${saw}`;
@@ -28,7 +28,7 @@ const failedOnMovedClock = (id: string, saw: string): string =>
 
 /** True if the books no longer keep an invariant. A rerun would then ignore the invariant, so the first run must count. */
 async function areBooksBroken({ invariants }: HooksTrial): Promise<boolean> {
-  return (await invariants.all?.().catch(() => undefined)) !== undefined;
+  return (await invariants.fullCheck?.().catch(() => undefined)) !== undefined;
 }
 
 /** True if a later case meets state that has seen the moved clock: at the top of a function's module, in a service, or in a store. */
@@ -42,10 +42,10 @@ const hasLastingState = ({ driver: { fixture }, canKill }: HooksTrial): boolean 
 async function returnToRealTime(trial: HooksTrial, clock: HooksClock): Promise<void> {
   const { skippedMs } = clock;
   if (!trial.driver.fixture.isFunction) await trial.driver.kill();
-  clock.putBack();
+  clock.resetToRealTime();
   const order = trial.driver.helperOrder();
   const isPaid = (await trial.driver.pay(order)) === 'done';
-  trial.money.forget(order);
+  trial.money.ignoreAccountOf(order);
   if (!isPaid) await sleep(skippedMs);
 }
 

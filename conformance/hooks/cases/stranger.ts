@@ -3,7 +3,7 @@
  * `Finality-Secret`, and with a wrong one. Hooks that respond to such a call with an outcome get a warning.
  */
 import { timeoutSignal } from '../../io/clock.ts';
-import { overHttp, SECRET_VARIABLE } from '../../kit/hooks/wire.ts';
+import { httpHookTransport, SECRET_VARIABLE } from '../../kit/hooks/wire.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 const LIMIT_MS = 10_000;
@@ -17,7 +17,7 @@ const WRONG_SECRETS = [
 /** A caller without the secret does not know the user and the password of the hooks' URL. */
 const withoutLogin = (url: string): string => Object.assign(new URL(url), { username: '', password: '' }).href;
 
-export async function callAsStranger(trial: HooksTrial): Promise<void> {
+export async function callWithoutSecret(trial: HooksTrial): Promise<void> {
   const { speaksStdio, ownRoutes } = trial.setup.program;
   const url = await trial.driver.fixture.connection.start();
   const isInJavaScript = url === '';
@@ -26,7 +26,7 @@ export async function callAsStranger(trial: HooksTrial): Promise<void> {
     const order = trial.driver.history.calls.findLast((call) => call.hook === hook)?.order;
     if (order === undefined) continue;
     for (const { secret, how } of WRONG_SECRETS) {
-      const send = overHttp(
+      const send = httpHookTransport(
         async () => withoutLogin(url),
         () => secret,
       );

@@ -5,7 +5,7 @@
  * `circumstances.needs` is set once the failure is known to need another replica. A control run that finds a simpler failure replaces the `trace`.
  */
 
-import { interruptedBy } from '../record/circumstances.ts';
+import { circumstancesOfInterruption } from '../record/circumstances.ts';
 import type { HookFailure } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { explainByInterruption } from './interruption-control.ts';
@@ -19,7 +19,7 @@ export async function withCause(trial: HooksTrial, found: HookFailure): Promise<
   const { after } = found.circumstances;
   /** If the kills are power cuts, the runner makes control runs of its own. */
   if (after === 'unknown' && trial.options.power !== undefined) {
-    const circumstances = { ...interruptedBy(trace, violation.hook, order), control: 'none' } as const;
+    const circumstances = { ...circumstancesOfInterruption(trace, violation.hook, order), control: 'none' } as const;
     return explainByReplicas(trial, { ...found, circumstances });
   }
   /** A broken invariant stays broken, so no control run can tell anything more. */

@@ -7,7 +7,7 @@
  * result.
  */
 import type { CallRecord } from '../record/facts.ts';
-import { triesOwnHost } from '../trial/either-host.ts';
+import { worksWithOwnHostHeader } from '../trial/either-host.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';
@@ -27,7 +27,7 @@ async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<bool
   const { driver } = trial;
   const order = driver.helperOrder();
   const { hasPassed } = await trial.controlRun(async () => {
-    await driver.fixture.restartAt(providerUrl);
+    await driver.fixture.restartHooksAt(providerUrl);
     const reserve = trial.canReserve ? await driver.call('reserve', order) : undefined;
     const needsPost = reserve === undefined || (reserve.outcome === 'done' && !isServed(reserve));
     await driver.call(needsPost ? 'post' : 'release', order);
@@ -36,7 +36,7 @@ async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<bool
 }
 
 /** Places an order with the `Host` of the hooks, and if that fails, with the service's own. Returns whether the relay has changed its `Host`. */
-export async function learnHost(trial: HooksTrial): Promise<boolean> {
+export async function learnHostHeader(trial: HooksTrial): Promise<boolean> {
   const { fixture, setup } = trial.driver;
   const { relay, provider } = fixture;
   /** `keepsHost` is true while the relay passes on the header of the hooks. */
@@ -47,7 +47,7 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
   provider.problem = undefined;
   const worksWithHostOfHooks = await servesOneOrder();
   provider.problem = problem;
-  if (!worksWithHostOfHooks) return triesOwnHost(trial.driver, servesOneOrder);
+  if (!worksWithHostOfHooks) return worksWithOwnHostHeader(trial.driver, servesOneOrder);
   setup.backends.vendorService?.host.keepHostOfHooks();
   return false;
 }
@@ -56,11 +56,11 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
 export const rerunWithOwnHost = (trial: HooksTrial): never => trial.rerun(NEEDS_OWN_HOST, { ownHost: true });
 
 /** Call this once the trial has ended. If the service has served no order of the run, `Host` may be the reason. */
-export async function ruleOutHost(trial: HooksTrial): Promise<void> {
+export async function ruleOutHostHeader(trial: HooksTrial): Promise<void> {
   const { setup, history, hasSentRequests } = trial.driver;
   const host = setup.backends.vendorService?.host;
   /** `host.acceptedHeader` is `of the hooks` once the service is known to accept the header of the hooks. */
-  if (host === undefined || !hasSentRequests || host.known === 'of the hooks') return;
+  if (host === undefined || !hasSentRequests || host.acceptedHeader === 'of the hooks') return;
   if (history.calls.some(isServed)) host.keepHostOfHooks();
-  else if (await learnHost(trial)) rerunWithOwnHost(trial);
+  else if (await learnHostHeader(trial)) rerunWithOwnHost(trial);
 }

@@ -6,9 +6,9 @@
  * If the control run cannot be made, the report has no `Cause`.
  */
 
-import { interruptedBy } from '../record/circumstances.ts';
+import { circumstancesOfInterruption } from '../record/circumstances.ts';
 import { type HookFailure, withSimplerRun } from '../record/counterexample.ts';
-import { hasDefiniteOutcome, retried } from '../trial/retried.ts';
+import { hasDefiniteOutcome, retryUntil } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
 
@@ -16,15 +16,15 @@ import { callsToRepeat, Twins } from './twins.ts';
 async function startAnew({ driver, canKill, freeFunds }: HooksTrial): Promise<void> {
   if (canKill) await driver.kill();
   const order = driver.newOrder();
-  const called = await retried(() => driver.call('lookUp', order), hasDefiniteOutcome);
+  const called = await retryUntil(() => driver.call('lookUp', order), hasDefiniteOutcome);
   if (!hasDefiniteOutcome(called)) throw new Error('the hooks give no definite response');
   /** If the case measures the free funds, it measures them anew. */
-  await freeFunds?.startOver();
+  await freeFunds?.measureAnew();
 }
 
 function withInterruptionBlamed(failure: HookFailure): HookFailure {
   const { trace, violation, order } = failure;
-  return { ...failure, circumstances: interruptedBy(trace, violation.hook, order) };
+  return { ...failure, circumstances: circumstancesOfInterruption(trace, violation.hook, order) };
 }
 
 /** Returns the failure with the interruption as its cause if the control run passes, and with the simpler run if that fails too. */

@@ -5,16 +5,16 @@
  * So a control run only makes a hold, restarts, and reads the balance. If the hold is gone, the report shows that simpler run.
  */
 
-import { hasKilledService, interruptedBy } from '../record/circumstances.ts';
+import { circumstancesOfInterruption, hasKilledService } from '../record/circumstances.ts';
 import { type HookCounterexample, type HookFailure, withSimplerRun } from '../record/counterexample.ts';
-import type { Code, Suspect } from '../record/violation.ts';
+import type { SuspectedBug, ViolationCode } from '../record/violation.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { Twins } from './twins.ts';
 
 /** The hook and the code that a wrong balance after the restart is reported with. */
-const ENDS_EARLY: Suspect = { hook: 'reserve', code: 'hooks/hold-ends-early' };
+const ENDS_EARLY: SuspectedBug = { hook: 'reserve', code: 'hooks/hold-ends-early' };
 /** The codes that blame the refused call itself. */
-const OF_REFUSED_CALL: readonly Code[] = ['hooks/half-done', 'hooks/refused-without-reason'];
+const OF_REFUSED_CALL: readonly ViolationCode[] = ['hooks/half-done', 'hooks/refused-without-reason'];
 
 /** True if the trace has a kill, and the last call of the order was refused although the order had a hold. */
 function isHoldRefusedAfterKill({ violation, trace, order }: HookCounterexample): boolean {
@@ -28,7 +28,7 @@ function isHoldRefusedAfterKill({ violation, trace, order }: HookCounterexample)
 function withRestartBlamed(failure: HookFailure, lostHold: HookCounterexample): HookFailure {
   const simpler = withSimplerRun(failure, lostHold);
   const { foundAs } = simpler.circumstances;
-  const restart = interruptedBy(lostHold.trace, ENDS_EARLY.hook, lostHold.order);
+  const restart = circumstancesOfInterruption(lostHold.trace, ENDS_EARLY.hook, lostHold.order);
   return { ...simpler, circumstances: { ...restart, ...(foundAs !== undefined && { foundAs }) } };
 }
 

@@ -12,10 +12,10 @@ import { within } from '../../io/clock.ts';
 import { isWithoutInterruption } from '../record/circumstances.ts';
 import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
 import type { CallRecord } from '../record/facts.ts';
-import { markedLineOf, type Repeat, tracedSourcesOf } from '../record/sources.ts';
+import { markedLineOf, type TracedRepeat, tracedSourcesOf } from '../record/sources.ts';
 import { isStatement, type ReportStep, type StepList, stepListOf } from '../record/step-list.ts';
 import { type TraceEvent, traceSince } from '../record/trace.ts';
-import { mayEnterService } from '../trial/first-run-setup.ts';
+import { mayPauseInService } from '../trial/first-run-setup.ts';
 import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
 
@@ -30,7 +30,7 @@ type Note = Extract<TraceEvent, { type: 'note' }>;
 
 /** True if the test may start the service anew behind the relays to its stores. */
 const mayTraceService = ({ setup, findings }: HooksTrial): boolean =>
-  mayEnterService(setup) &&
+  mayPauseInService(setup) &&
   setup.backends.vendorService?.kills !== false &&
   findings.whyServiceIsDirect === null &&
   findings.whyServiceIsNotKilled === null;
@@ -58,7 +58,7 @@ async function repeatNote(trial: HooksTrial, note: Note, { violation }: HookFail
   await money.compareAll();
   driver.note('timer', note.text);
   await clock.jump(note.skippedMs);
-  await jobs.skip(AFTER_JUMP_MS);
+  await jobs.skipTime(AFTER_JUMP_MS);
   driver.fixture.collectStatements();
   const { hook, code, moment } = violation;
   if (code === 'hooks/hold-ends-early') await money.compareAll({ hook, code }, moment);
@@ -96,7 +96,7 @@ async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<Ho
     if (failure.circumstances.needs !== undefined) await fixture.serviceControl.startAllReplicas();
     await trial.calls.untilDefinite('lookUp', driver.helperOrder());
     if (!log.hasTracedProcess && !relaysAnew) return;
-    await trial.freeFunds?.startOver();
+    await trial.freeFunds?.measureAnew();
     await (attemptOf(trial, failure)?.() ?? repeatCalls(trial, failure));
     await trial.money.compareAll();
   });
@@ -114,7 +114,11 @@ function hasRepeatedAll(trial: HooksTrial, failure: HookFailure): boolean {
 }
 
 /** Returns the line of code of each step. A statement without a traced line may name its line in a comment, or may stand once in the code. */
-function sourcesOf(stepList: StepList, failure: HookFailure, repeat: Repeat): ReadonlyMap<ReportStep, SourceLine> {
+function sourcesOf(
+  stepList: StepList,
+  failure: HookFailure,
+  repeat: TracedRepeat,
+): ReadonlyMap<ReportStep, SourceLine> {
   const traced = tracedSourcesOf(stepList, failure.trace, repeat);
   const files = new SourceFiles(process.cwd());
   const written = new Map<string, SourceLine | undefined>();

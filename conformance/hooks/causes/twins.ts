@@ -10,10 +10,10 @@
 
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
-import { isProbe } from '../record/calls.ts';
+import { isPostOfReleasedKey } from '../record/calls.ts';
 import type { HookCounterexample } from '../record/counterexample.ts';
 import type { CallRecord, Order } from '../record/facts.ts';
-import { confirmedAfterLag } from '../trial/retried.ts';
+import { findingIfItLasts } from '../trial/retried.ts';
 import { expectReleased, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -35,7 +35,7 @@ export function callsToRepeat({ trace, order }: Pick<HookCounterexample, 'trace'
 async function expectFreeFunds(trial: HooksTrial, hook: HookName, twin: Order): Promise<void> {
   const name = hookFor(hook, twin.call);
   if (name === 'lookUp') return;
-  const wrong = await confirmedAfterLag(async () => trial.freeFunds?.mismatch(name));
+  const wrong = await findingIfItLasts(async () => trial.freeFunds?.mismatch(name));
   if (wrong === undefined) return;
   const saw = `after ${name}(${twin.name}), ${wrong.saw}`;
   trial.verdict.reportBalance({ ...wrong, hook: name, code: 'hooks/wrong-balance', saw }, twin);
@@ -87,7 +87,7 @@ export class Twins {
   async repeat(calls: readonly CallRecord[]): Promise<void> {
     for (const called of calls) {
       const twin = this.of(called.order);
-      await (isProbe(called) ? repeatProbe(this.trial, twin) : repeatCall(this.trial, called, twin));
+      await (isPostOfReleasedKey(called) ? repeatProbe(this.trial, twin) : repeatCall(this.trial, called, twin));
     }
   }
 
@@ -120,7 +120,7 @@ export class Twins {
   private onFreshAccount(original: Order): Order {
     const { driver, freeFunds, setup } = this.trial;
     const { act, holdMs } = original.call;
-    const charge = driver.accounts?.of(original);
+    const charge = driver.accounts?.chargeOfOrder(original);
     if (charge !== undefined) {
       const account = this.accounts.get(charge.account) ?? newAccount(charge.account.funds);
       this.accounts.set(charge.account, account);

@@ -23,7 +23,7 @@
  */
 
 import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../model/input.ts';
-import { decoded } from '../../../model/lenient.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
 import { isForOneOrder } from '../../harness/effects-file/items.ts';
 import {
   type EffectSpec,
@@ -34,19 +34,19 @@ import {
   variableOf,
 } from '../../harness/effects-file/spec.ts';
 import { cloneInOurRealm } from '../../io/realms.ts';
-import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../io/values.ts';
+import { isObject, leavesOf, PLACEHOLDER, placeholdersIn, valueAtFieldPath, withField } from '../../io/values.ts';
 import {
   type ActFieldPath,
   type Binding,
   type BoundRoute,
   beginsWith,
   type NamedTerms,
-  nameOf,
+  nameOfActField,
   type Term,
   type Text,
 } from '../../kit/hooks/binding.ts';
 
-export interface Bound {
+export interface BindingWithSample {
   readonly binding: Binding;
   readonly sample: Readonly<Record<string, unknown>>;
 }
@@ -192,7 +192,7 @@ class Binder {
       const topField = body[path[0] ?? ''];
       const isWrapper =
         !usesActField(topField) && (fieldsWithData.length === 1 || literalsIn(topField).some(isNumeric));
-      const isListItem = Array.isArray(memberAt(body, path.slice(0, -1)));
+      const isListItem = Array.isArray(valueAtFieldPath(body, path.slice(0, -1)));
       if (isLiteralValue(topField) || (isWrapper && !isInMetadata(path) && !isListItem)) return { from: 'act', path };
       if (isObject(literal)) return undefined;
       return isFlag(literal) || isInMetadata(path) ? constant(literal) : 'in doubt';
@@ -234,7 +234,7 @@ class Binder {
     const isLiteral = path.length > 0 && isLiteralValue(template) && !hasBindInside;
     const term = isLiteral ? (this.termFromBind(route, pointer, template) ?? rule(template, path)) : undefined;
     if (term === 'in doubt') {
-      const likely = this.sampleResembling(template, path.at(-1)) ?? nameOf(path);
+      const likely = this.sampleResembling(template, path.at(-1)) ?? nameOfActField(path);
       const remedy = `Add "bind": { "${pointer}": "${likely}" } to "${route.verb}", or "constant" in place of "${likely}" if it is the same for every act.`;
       this.refuse(route, pointer, 'This value would be sent for every act, and may be a sample.', remedy);
       return constant(null);
@@ -267,7 +267,7 @@ class Binder {
     this.samplePaths.push(path);
     let holder = this.sample;
     for (const [depth, name] of path.entries()) {
-      const written = memberAt(body, path.slice(0, depth + 1));
+      const written = valueAtFieldPath(body, path.slice(0, depth + 1));
       const emptyContainer = Array.isArray(written) ? [] : {};
       const value = depth === path.length - 1 ? cloneInOurRealm(literal) : emptyContainer;
       while (Array.isArray(holder) && holder.length < Number(name)) holder.push({});
@@ -304,7 +304,7 @@ class Binder {
       this.sampleResembling(isNumeric(value) ? null : value, name) !== undefined;
     const segmentsAfterCollection = path.split('/').slice(2);
     const inPath = segmentsAfterCollection.filter(
-      (each) => each !== '' && this.sampleResembling(decoded(each)) !== undefined,
+      (each) => each !== '' && this.sampleResembling(decodeUrlPart(each)) !== undefined,
     );
     const inQuery = [...new URLSearchParams(query)].filter(isLiteralValue).filter(isSample);
     const [suspect] = [...inPath, ...inQuery.map(([name]) => name)];
@@ -322,12 +322,12 @@ class Binder {
  * Returns the binding and the sample act, or all reasons to refuse the file. `key` says where requests have their idempotency key, and
  * `verbs` names the routes that are used after the first.
  */
-export function bind(
+export function bindRoutes(
   spec: Spec,
   effect: EffectSpec,
   key: string | undefined,
   verbs: readonly BoundRoute['verb'][],
-): Parsed<Bound> {
+): Parsed<BindingWithSample> {
   const binder = new Binder(spec, effect);
   const [first, list] = [effect.routes.find(({ verb }) => isCreating(verb)), routeOf(effect, 'list')] as [
     RouteSpec,

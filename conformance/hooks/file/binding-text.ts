@@ -6,7 +6,7 @@ import {
   type Binding,
   type BoundRoute,
   type NamedTerms,
-  nameOf,
+  nameOfActField,
   type Term,
   type Text,
 } from '../../kit/hooks/binding.ts';
@@ -16,7 +16,7 @@ const textOf = (parts: Text): string =>
 
 /** Says where the value of a term comes from, such as `act.amount`, `constant true` or `env.API_KEY`. */
 function sourceOf(term: Term): string {
-  if (term.from === 'act') return nameOf(term.path);
+  if (term.from === 'act') return nameOfActField(term.path);
   if (term.from === 'text') return JSON.stringify(textOf(term.parts));
   if (term.from !== 'constant') return 'members' in term ? `an empty ${term.from}` : term.from;
   return term.variable === undefined ? `constant ${JSON.stringify(term.value)}` : `env.${term.variable}`;
@@ -31,7 +31,7 @@ const leavesIn = (members: NamedTerms, within = ''): readonly string[] =>
   );
 
 /** `first` is the route that creates the payment, `where` filters the items of `list`, and `notFound` says what its status 404 means. */
-export function boundText(route: BoundRoute, { routes: [first], where = [], notFound }: Binding): string {
+export function describeBoundRoute(route: BoundRoute, { routes: [first], where = [], notFound }: Binding): string {
   const { verb, method, path, headers, body, isForm } = route;
   const sent = [
     ...(body && route === first ? ['the whole act'] : []),

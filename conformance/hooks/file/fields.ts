@@ -7,13 +7,13 @@
  */
 
 import { pointerInSource, VERBS } from '../../harness/effects-file/spec.ts';
-import { isInstalled, isOwn } from '../../harness/effects-file/system-schema.ts';
+import { isOwnService, isStoreOrBroker } from '../../harness/effects-file/system-schema.ts';
 import { isObject } from '../../io/values.ts';
-import { OBEYED_PROVIDER_FAULTS } from '../provider/provider-faults.ts';
+import { SUPPORTED_PROVIDER_FAULTS } from '../provider/provider-faults.ts';
 import type { HooksFile } from './file.ts';
 
 // biome-ignore format: each row is a list of names
-export const OBEYED_FIELDS = {
+export const SUPPORTED_FIELDS = {
   file: ['$schema', 'format', 'version', 'guessed', 'oneHost', 'setup', 'cwd', 'env', 'passEnv', 'services', 'effects', 'always', 'without', 'ledger', 'longSkips', 'failOnWarnings', 'acceptWarnings'],
   program: ['run', 'port', 'url', 'env', 'cwd', 'replicas', 'kills'],
   database: ['kind', 'env', 'setup', 'server', 'ignore'],
@@ -40,20 +40,20 @@ const withBinding = (
   ...fields: readonly string[]
 ): readonly string[] => (binding === undefined ? obeyed : [...obeyed, ...fields]);
 
-/** An entry of `services` may be a store (`isInstalled`), a program of the vendor (`isOwn`), a provider that runs already, or a mock. */
+/** An entry of `services` may be a store (`isStoreOrBroker`), a program of the vendor (`isOwnService`), a provider that runs already, or a mock. */
 function ignoredInService(file: HooksFile, name: string, written: object): readonly string[] {
   const place = `/services/${name}`;
-  if (isInstalled(written))
-    return fieldsBeyond(OBEYED_FIELDS[written.kind === 'redis' ? 'redis' : 'database'], place, written);
-  if (name === file.spec.ownServices[1]?.name) return fieldsBeyond(OBEYED_FIELDS.program, place, written);
-  if (isOwn(written))
-    return fieldsBeyond(withBinding(file, OBEYED_FIELDS.program, 'headers', 'expires'), place, written);
-  if (file.provided === undefined) return fieldsBeyond(OBEYED_FIELDS.upstream, place, written);
+  if (isStoreOrBroker(written))
+    return fieldsBeyond(SUPPORTED_FIELDS[written.kind === 'redis' ? 'redis' : 'database'], place, written);
+  if (name === file.spec.ownServices[1]?.name) return fieldsBeyond(SUPPORTED_FIELDS.program, place, written);
+  if (isOwnService(written))
+    return fieldsBeyond(withBinding(file, SUPPORTED_FIELDS.program, 'headers', 'expires'), place, written);
+  if (file.provided === undefined) return fieldsBeyond(SUPPORTED_FIELDS.upstream, place, written);
   const { has = [] } = file.spec.services.find((each) => each.name === name) ?? {};
   /** `has` lists the faults that only this provider has, such as a capture that stays pending. */
-  const otherFaults = has.filter((fault) => !OBEYED_PROVIDER_FAULTS.some((each) => each === fault));
+  const otherFaults = has.filter((fault) => !SUPPORTED_PROVIDER_FAULTS.some((each) => each === fault));
   return [
-    ...fieldsBeyond(OBEYED_FIELDS.mock, place, written),
+    ...fieldsBeyond(SUPPORTED_FIELDS.mock, place, written),
     ...otherFaults.map((fault) => `${fault} in ${place}/has`),
   ];
 }
@@ -63,10 +63,12 @@ function ignoredInService(file: HooksFile, name: string, written: object): reado
  */
 function ignoredInEffect(name: string, written: Readonly<Record<string, unknown>>): readonly string[] {
   const place = `/effects/${name}`;
-  if (written.at !== undefined) return fieldsBeyond(OBEYED_FIELDS['effect at a mock'], place, written);
-  const obeyed = [...OBEYED_FIELDS['own effect'], ...(typeof written.refusal === 'number' ? ['refusal'] : [])];
+  if (written.at !== undefined) return fieldsBeyond(SUPPORTED_FIELDS['effect at a mock'], place, written);
+  const obeyed = [...SUPPORTED_FIELDS['own effect'], ...(typeof written.refusal === 'number' ? ['refusal'] : [])];
   const verbs = VERBS.filter((verb) => obeyed.includes(verb));
-  const inRoutes = verbs.flatMap((verb) => fieldsBeyond(OBEYED_FIELDS['own route'], `${place}/${verb}`, written[verb]));
+  const inRoutes = verbs.flatMap((verb) =>
+    fieldsBeyond(SUPPORTED_FIELDS['own route'], `${place}/${verb}`, written[verb]),
+  );
   return [...fieldsBeyond(obeyed, place, written), ...inRoutes];
 }
 
@@ -76,7 +78,7 @@ function ignoredInEffect(name: string, written: Readonly<Record<string, unknown>
 export function ignoredFields(file: HooksFile): readonly string[] {
   const { written, source } = file.spec;
   return [
-    ...fieldsBeyond(withBinding(file, OBEYED_FIELDS.file, 'key'), '', written),
+    ...fieldsBeyond(withBinding(file, SUPPORTED_FIELDS.file, 'key'), '', written),
     ...Object.entries(written.services).flatMap(([name, service]) => ignoredInService(file, name, service)),
     ...Object.entries(written.effects).flatMap(([name, effect]) => ignoredInEffect(name, effect)),
   ].map((pointer) => pointerInSource(source, pointer));

@@ -26,19 +26,19 @@ import {
   type Source as SourceOfSpec,
   type Spec,
 } from '../../harness/effects-file/spec.ts';
-import { isOwn } from '../../harness/effects-file/system-schema.ts';
+import { isOwnService } from '../../harness/effects-file/system-schema.ts';
 import { PRESETS } from '../../harness/mocks/presets/index.ts';
 import { isObject } from '../../io/values.ts';
 import type { Environment } from '../../kit/hooks/environment.ts';
 import type { HooksDescription } from '../../kit/hooks/source.ts';
-import { type Bound, bind } from './bind.ts';
+import { type BindingWithSample, bindRoutes } from './bind.ts';
 import { refusalOfFile } from './refusals.ts';
 
 export interface HooksFile extends Pick<HooksDescription, 'binding' | 'urlIn'> {
   /** The parsed file. Its `ownServices` are the hooks and then their service, `installed` the stores, and `services` the providers. */
   readonly spec: Spec;
   /** The act that the tests use, if routes are the hooks. It has the example values of the first route. */
-  readonly sample?: Bound['sample'];
+  readonly sample?: BindingWithSample['sample'];
   /** The effect in the program's own books, which its `list` shows. */
   readonly own: EffectSpec | undefined;
   /** The effect at the mock of a provider. */
@@ -117,7 +117,7 @@ export function withoutSamples(file: HooksFile): HooksDescription {
 const LATER_VERBS = ['commit', 'abort', 'list'] as const;
 
 /** `holdMs` says how long the API keeps a hold, and is infinite if the file does not say. */
-function withBinding(file: HooksFile, bound: Parsed<Bound>, holdMs: number): Parsed<HooksFile> {
+function withBinding(file: HooksFile, bound: Parsed<BindingWithSample>, holdMs: number): Parsed<HooksFile> {
   if (!bound.ok) return bound;
   const binding = { ...bound.value.binding, ...(holdMs < Infinity && { longestHoldMs: holdMs }) };
   return parsed({ ...file, ...bound.value, binding });
@@ -131,7 +131,7 @@ function withSidecarAsProgram(file: unknown): object | undefined {
   if (!isObject(file)) return undefined;
   const sidecar = { run: 'finality sidecar' };
   const { services } = file;
-  if (!isObject(services) || Object.values(services).some((each) => isOwn(Object(each)))) return undefined;
+  if (!isObject(services) || Object.values(services).some((each) => isOwnService(Object(each)))) return undefined;
   return { ...file, services: { sidecar, ...services } };
 }
 
@@ -162,7 +162,7 @@ function hooksIn(value: unknown, source: SourceOfSpec, lineOf?: LineOf): Parsed<
   const holdMs = expires === undefined ? Infinity : msOf(expires.hold);
   /** A route may use each variable of the hooks, as `{env.NAME}`. */
   const withVariables = { ...spec, env: { ...spec.env, ...env } };
-  return withBinding(file, bind(withVariables, own, spec.key, LATER_VERBS), holdMs);
+  return withBinding(file, bindRoutes(withVariables, own, spec.key, LATER_VERBS), holdMs);
 }
 
 /**
@@ -192,7 +192,7 @@ function withPreset(file: HooksFile): Parsed<HooksFile> {
   if (hooks === undefined) return refused('', `The preset ${preset} has no hooks.`, 'Add a program with "run".');
   return withBinding(
     { ...file, urlIn: env },
-    bind(file.spec, { name: preset, ...hooks }, key, [...LATER_VERBS, 'read']),
+    bindRoutes(file.spec, { name: preset, ...hooks }, key, [...LATER_VERBS, 'read']),
     lifetimeOf(service, 'hold'),
   );
 }

@@ -10,13 +10,13 @@
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { Transition } from '../order/machine.ts';
-import type { Crowd } from '../pause-points/pause-points.ts';
+import type { PausedCrowd } from '../pause-points/pause-points.ts';
 import { isDefinite } from '../record/calls.ts';
 import type { CallRecord, CallToMake, CompletedCall } from '../record/facts.ts';
 import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { StepWithPlace } from './loop.ts';
-import { applyEvents, orderFor } from './transitions.ts';
+import { applyEvents, orderForPath } from './transitions.ts';
 
 /** The usual pools have 5 to 30 connections. */
 const CALLS = 32;
@@ -37,7 +37,7 @@ const NO_CROWD =
  * Resolves with true once nothing has been at work for `ms`, and with false if `isOver` says so first. Only polls count that find all at
  * rest, so a busy machine shortens no wait. A further arrival begins the wait anew.
  */
-async function restsFor(crowd: Crowd, ms: number, isOver: () => boolean): Promise<boolean> {
+async function restsFor(crowd: PausedCrowd, ms: number, isOver: () => boolean): Promise<boolean> {
   for (let restingMs = 0; restingMs < ms;) {
     const { size } = crowd;
     await sleep(POLL_MS);
@@ -49,7 +49,7 @@ async function restsFor(crowd: Crowd, ms: number, isOver: () => boolean): Promis
 }
 
 /** Resolves once no further call can come to the pause point, or once `haveAllCome` returns true. */
-async function untilPoolIsFull(crowd: Crowd, usualMs: number, haveAllCome: () => boolean): Promise<void> {
+async function untilPoolIsFull(crowd: PausedCrowd, usualMs: number, haveAllCome: () => boolean): Promise<void> {
   let lastArrival = { size: 0, at: Infinity };
   await restsFor(crowd, FULL_MS + 2 * usualMs, () => {
     if (crowd.size > lastArrival.size) lastArrival = { size: crowd.size, at: preciseTime() };
@@ -83,7 +83,7 @@ async function sendAtOnce(
 ): Promise<readonly CompletedCall[]> {
   const { driver } = trial;
   const { label, usualMs } = place.point;
-  const crowd = place.source.pauseCrowd?.(place.point) as Crowd;
+  const crowd = place.source.pauseCrowd?.(place.point) as PausedCrowd;
   const ended: CompletedCall[] = [];
   const send = async (call: CallToMake): Promise<CompletedCall> => {
     const called = await driver.call(...call);
@@ -131,10 +131,10 @@ export async function tryCrowd(
   driver.beginTrace();
   const calls: CallToMake[] = [];
   while (calls.length < CALLS)
-    calls.push([call, await applyEvents(trial, orderFor(trial, path, { isHelper: calls.length > 0 }), path)]);
+    calls.push([call, await applyEvents(trial, orderForPath(trial, path, { isHelper: calls.length > 0 }), path)]);
   await driver.prepare();
   const send = () => trial.calls.together(calls, () => sendAtOnce(trial, calls, place));
-  for (const { order, outcome } of await driver.fixture.routed('first', send)) {
+  for (const { order, outcome } of await driver.fixture.withCallsRoutedTo('first', send)) {
     if (call === 'reserve') await endOrder(trial, order, 'release');
     else if (!isDefinite(outcome)) await trial.calls.untilDefinite(call, order);
   }

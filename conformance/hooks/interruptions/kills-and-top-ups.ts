@@ -3,7 +3,7 @@
  * which the user's `ledger.deposit` adds funds to the account. Each of them ends the pause. `within(promise, ms)` waits for at most `ms`.
  */
 
-import { catchUp, within } from '../../io/clock.ts';
+import { letArrivedIoBeRead, within } from '../../io/clock.ts';
 import type { TopUps } from '../money/top-ups.ts';
 import type { Pause } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/facts.ts';
@@ -14,13 +14,13 @@ import { CONNECTION_CUT } from './table.ts';
 /** Kills the hooks while their call is paused. The paused step then never reaches its server. */
 export async function killHooks({ driver }: HooksTrial, pause: Pause): Promise<void> {
   /**
-   * `catchUp` lets pending callbacks run. The call must have been sent before the kill. And hooks in this process must have begun to close
+   * `letArrivedIoBeRead` lets pending callbacks run. The call must have been sent before the kill. And hooks in this process must have begun to close
    * before their database client sees the cut.
    */
-  await catchUp();
+  await letArrivedIoBeRead();
   await driver
     .kill()
-    .then(catchUp)
+    .then(letArrivedIoBeRead)
     .finally(() => pause.resume({ fault: CONNECTION_CUT.fault, faultOfRetries: CONNECTION_CUT.fault }));
 }
 
@@ -54,9 +54,9 @@ export function noteTopUp({ driver, findings }: HooksTrial, { amount }: TopUps, 
 }
 
 /** Adds funds to the account of the paused call. The call goes on once the top-up has ended, or is blocked by it. */
-export async function topUp(trial: HooksTrial, order: Order, pause: Pause): Promise<void> {
+export async function topUpDuringPause(trial: HooksTrial, order: Order, pause: Pause): Promise<void> {
   const { topUps, accounts } = trial.driver;
-  const account = accounts?.of(order)?.account;
+  const account = accounts?.chargeOfOrder(order)?.account;
   if (topUps === undefined || account === undefined) return pause.resume();
   let hasEnded = false;
   const adding = topUps.add(account).then((isDone) => {

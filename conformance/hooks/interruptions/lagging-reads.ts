@@ -5,15 +5,15 @@
  * All calls share one copy. The suite reads the books only before and after the lag, since the vendor's ledger may rightly use the replica.
  */
 import { sleep } from '../../io/clock.ts';
-import { thrownOf } from '../../io/thrown.ts';
+import { summarizeThrown } from '../../io/thrown.ts';
 import { newAccount } from '../money/accounts.ts';
 import { isCall, type Transition } from '../order/machine.ts';
 import { isDefinite } from '../record/calls.ts';
 import type { CallToMake, CompletedCall } from '../record/facts.ts';
 import type { StoreSnapshot } from '../stores/store.ts';
-import { competitorOf, fundsTakingHook } from '../trial/competitor.ts';
+import { fundsTakingHook, newCompetingOrder } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { applyEvents, orderFor } from './transitions.ts';
+import { applyEvents, orderForPath } from './transitions.ts';
 
 /** A client may need a try or two to notice that its connections were cut. */
 const TRIES = 3;
@@ -28,11 +28,11 @@ const usesReadReplica = ({ driver }: HooksTrial): boolean =>
 
 /** One order takes two thirds of the funds of an account, and a second then asks for as much. That needs a ledger whose balances have `free`. */
 function lastFundsTaken({ driver }: HooksTrial): readonly MissedWrite[] {
-  if (driver.accounts?.hasFree !== true) return [];
+  if (driver.accounts?.showsFreeFunds !== true) return [];
   // The hook that takes the funds is `reserve`, or `post` for post-only hooks. `newCompetingOrder` makes a second order on the same account.
   const [hook, amount] = [fundsTakingHook(driver), driver.accounts.scale.amountFor(USUAL_AMOUNT)];
   const first = driver.furtherOrder({}, { amount, account: newAccount(Math.ceil(1.5 * amount)) });
-  const second = competitorOf(driver, first);
+  const second = newCompetingOrder(driver, first);
   return [async () => ((await driver.untilDone(hook, first)) === 'done' ? [hook, second] : undefined)];
 }
 
@@ -42,7 +42,7 @@ async function writesToMiss(trial: HooksTrial, transitions: readonly Transition[
   for (const { call, path } of transitions) {
     const last = path.findLastIndex((event) => isCall(event) && event !== 'lookUp');
     if (last === -1) continue;
-    const order = await applyEvents(trial, orderFor(trial, path), path.slice(0, last));
+    const order = await applyEvents(trial, orderForPath(trial, path), path.slice(0, last));
     writes.push(async () => [call, await applyEvents(trial, order, path.slice(last))]);
   }
   return writes;
@@ -54,7 +54,7 @@ async function takeSnapshots({ driver, findings }: HooksTrial): Promise<readonly
     if (replica?.isUsed !== true) continue;
     await replica.takeSnapshot().then(
       (snapshot) => snapshots.push(snapshot),
-      (error) => findings.gaps.add(`a read replica that lags, since ${thrownOf(error).message}`),
+      (error) => findings.gaps.add(`a read replica that lags, since ${summarizeThrown(error).message}`),
     );
   }
   return snapshots;
@@ -63,7 +63,7 @@ async function takeSnapshots({ driver, findings }: HooksTrial): Promise<readonly
 /** Returns the first definite response, or else the first response. Only that one may be compared with the books from before all tries. */
 async function callWithRetries({ driver }: HooksTrial, [hook, order]: CallToMake): Promise<CompletedCall> {
   const tries: CompletedCall[] = [];
-  driver.accounts?.suspect(hook, order);
+  driver.accounts?.markSuspectCall(hook, order);
   while (tries.length < TRIES && tries.at(-1)?.hasTimedOut !== true) {
     await sleep(RETRY_MS);
     const called = await driver.call(hook, order);

@@ -9,9 +9,9 @@
 import { within } from '../../io/clock.ts';
 import type { TestAccount } from '../money/accounts.ts';
 import type { TopUps } from '../money/top-ups.ts';
-import { chosenPoints } from '../pause-points/chosen-points.ts';
-import type { PausePoints, Point } from '../pause-points/pause-points.ts';
-import { stepsOfBoth } from '../pause-points/steps-of-both.ts';
+import { sampleOfStepNumbers } from '../pause-points/chosen-points.ts';
+import type { PausePointSource, Point } from '../pause-points/pause-points.ts';
+import { stepsCommonToCalls } from '../pause-points/steps-of-both.ts';
 import type { CompletedCall, Order } from '../record/facts.ts';
 import { fundsTakingHook } from '../trial/competitor.ts';
 import { endOrder } from '../trial/steps.ts';
@@ -23,10 +23,10 @@ const MISSED_WRITE = 'a call of a hook before some writes of a top-up, which not
 
 /** Returns a new order, and its open account, which has room for one top-up. */
 function orderWithRoom({ driver }: HooksTrial, topUps: TopUps): Promise<readonly [Order, TestAccount]> {
-  return topUps.leavingRoom(async () => {
+  return topUps.withRoomForTopUp(async () => {
     const order = driver.newOrder();
     await driver.prepare();
-    return [order, driver.accounts?.of(order)?.account as TestAccount];
+    return [order, driver.accounts?.chargeOfOrder(order)?.account as TestAccount];
   });
 }
 
@@ -34,20 +34,25 @@ function orderWithRoom({ driver }: HooksTrial, topUps: TopUps): Promise<readonly
  * Returns the points before the writes that each of two top-ups makes at this source. A point is the `nth` step with its `label`, which is the statement
  * without its values.
  */
-async function pointsOfTopUp(trial: HooksTrial, topUps: TopUps, source: PausePoints): Promise<readonly Point[]> {
+async function pointsOfTopUp(trial: HooksTrial, topUps: TopUps, source: PausePointSource): Promise<readonly Point[]> {
   async function stepsOfOneTopUp() {
     const [, account] = await orderWithRoom(trial, topUps);
     return source.stepsOf(topUps.add(account));
   }
-  const writes = stepsOfBoth(await stepsOfOneTopUp(), await stepsOfOneTopUp()).filter(({ isWrite }) => isWrite);
-  return chosenPoints(writes, MOST_POINTS).map((number) => {
+  const writes = stepsCommonToCalls(await stepsOfOneTopUp(), await stepsOfOneTopUp()).filter(({ isWrite }) => isWrite);
+  return sampleOfStepNumbers(writes, MOST_POINTS).map((number) => {
     const label = writes[number - 1]?.label;
     const nth = writes.slice(0, number).filter((each) => each.label === label).length;
     return { nth, label, usualMs: topUps.blockedAfterMs };
   });
 }
 
-async function callDuringTopUp(trial: HooksTrial, topUps: TopUps, source: PausePoints, point: Point): Promise<void> {
+async function callDuringTopUp(
+  trial: HooksTrial,
+  topUps: TopUps,
+  source: PausePointSource,
+  point: Point,
+): Promise<void> {
   const { driver } = trial;
   const hook = fundsTakingHook(driver);
   const [order, account] = await orderWithRoom(trial, topUps);
@@ -70,7 +75,7 @@ async function callDuringTopUp(trial: HooksTrial, topUps: TopUps, source: PauseP
     await within(untilCallWaits, LONGEST_WAIT_MS).finally(() => pause.resume());
     const [called] = await Promise.all([calling, adding]);
     driver.history.add({ type: 'call met', called, met: 'top-up' });
-    driver.accounts?.suspect(hook, order);
+    driver.accounts?.markSuspectCall(hook, order);
     return [called];
   }
   trial.attempts++;
@@ -80,8 +85,8 @@ async function callDuringTopUp(trial: HooksTrial, topUps: TopUps, source: PauseP
 
 export async function pauseTopUps(trial: HooksTrial): Promise<void> {
   const { topUps, accounts } = trial.driver;
-  if (topUps === undefined || accounts?.hasFree !== true) return;
-  const sources = await trial.pausePoints.among(['statement']);
+  if (topUps === undefined || accounts?.showsFreeFunds !== true) return;
+  const sources = await trial.pausePoints.sourcesOfKinds(['statement']);
   for (const source of sources.filter(({ isInService }) => isInService === true))
     for (const point of await pointsOfTopUp(trial, topUps, source)) await callDuringTopUp(trial, topUps, source, point);
 }

@@ -8,7 +8,7 @@ import type { HooksTrial } from '../trial/trial.ts';
 export async function startAllReplicas({ driver, jobs }: HooksTrial): Promise<void> {
   await driver.fixture.serviceControl.startAllReplicas();
   await driver.prepare();
-  jobs.countWorkers();
+  jobs.recountProcesses();
 }
 
 /** Leaves only the first replica of the service, if the others may be killed. Jobs then run only once, and no skip waits for a second process. */
@@ -18,7 +18,7 @@ export async function leaveOneReplica({ driver, jobs, mayKillService }: HooksTri
   await fixture.clock?.untilJobsEnd();
   await fixture.serviceControl.killFurtherReplicas();
   driver.noteLostConnection();
-  jobs.countWorkers();
+  jobs.recountProcesses();
 }
 
 /** Runs the work with only the first replica of the hooks, since the jobs of another would finish an order whose job is paused. */
@@ -26,20 +26,20 @@ export async function withOneReplicaOfHooks(trial: HooksTrial, work: () => Promi
   const { driver, jobs } = trial;
   const { fixture } = driver;
   if (fixture.replicas.ofHooks === 1) return void (await work());
-  await fixture.routed('first', async () => {
+  await fixture.withCallsRoutedTo('first', async () => {
     await fixture.clock?.untilJobsEnd();
     await fixture.killFurtherHooks();
     driver.noteLostConnection();
-    jobs.countWorkers();
+    jobs.recountProcesses();
     await work();
   });
   await driver.prepare();
-  jobs.countWorkers();
+  jobs.recountProcesses();
 }
 
 /** Sends the calls of an attempt to the last replica, which the attempt is to kill. The first replica stays, since the ledger has its URL. */
-export async function atDoomedReplica<Result>(trial: HooksTrial, attempt: () => Promise<Result>): Promise<Result> {
-  const result = await trial.driver.fixture.routed('last', attempt);
+export async function atReplicaToBeKilled<Result>(trial: HooksTrial, attempt: () => Promise<Result>): Promise<Result> {
+  const result = await trial.driver.fixture.withCallsRoutedTo('last', attempt);
   await startAllReplicas(trial);
   return result;
 }

@@ -10,14 +10,15 @@ import type { Order } from '../record/facts.ts';
 import { hasInvariant } from '../setup/setup.ts';
 import { reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { applicable, REPLY_LOST } from './table.ts';
+import { applicableRows, REPLY_LOST } from './table.ts';
 
 const USUAL_AMOUNT = 1_900;
 
 /** True if the suite can bring this event about for these hooks. `canReserve` is false for post-only hooks. */
 function canHappen({ driver, canReserve, setup }: HooksTrial, event: OrderEvent): boolean {
   /** An invariant may rely on the usual funds of an account. */
-  if (event === 'lack of funds') return canReserve && driver.accounts?.hasFree === true && !hasInvariant(setup.books);
+  if (event === 'lack of funds')
+    return canReserve && driver.accounts?.showsFreeFunds === true && !hasInvariant(setup.books);
   /** Only `hooks-time` lets holds expire. */
   if (event === 'expiry') return false;
   return canReserve || (event !== 'release' && event !== 'lost reply to reserve');
@@ -38,7 +39,7 @@ export function possibleTransitions(trial: HooksTrial, transitions: readonly Tra
 
 /** Calls the hook, and loses the replies to its writes. The call has then had its effect, but the hooks cannot know that. */
 async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): Promise<void> {
-  const [row] = trial.driver.sendsRequests ? applicable([REPLY_LOST], trial, hook) : [];
+  const [row] = trial.driver.sendsRequests ? applicableRows([REPLY_LOST], trial, hook) : [];
   await trial.calls.once(hook, order, (_, isWrite) => (isWrite ? row?.fault : undefined));
 }
 
@@ -46,7 +47,11 @@ async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): P
  * Returns a further order of the current trace (the calls that a report shows) that can take this path. For `lack of funds`, its account gets half of its
  * amount, and `mayBeRefusedAt` becomes `reserve`.
  */
-export function orderFor({ driver }: HooksTrial, path: readonly OrderEvent[], kind?: Pick<Order, 'isHelper'>): Order {
+export function orderForPath(
+  { driver }: HooksTrial,
+  path: readonly OrderEvent[],
+  kind?: Pick<Order, 'isHelper'>,
+): Order {
   const amount = path.includes('lack of funds') ? driver.accounts?.scale.amountFor(USUAL_AMOUNT) : undefined;
   if (amount === undefined) return driver.furtherOrder({}, undefined, kind);
   const order = driver.furtherOrder({}, { amount, account: newAccount(Math.floor(amount / 2)) }, kind);
@@ -74,11 +79,11 @@ export async function applyEvents(trial: HooksTrial, first: Order, path: readonl
 /** Begins a new trace with an order in the state of this transition. */
 export function orderIn(trial: HooksTrial, { path }: Pick<Transition, 'path'>): Promise<Order> {
   trial.driver.beginTrace();
-  return applyEvents(trial, orderFor(trial, path), path);
+  return applyEvents(trial, orderForPath(trial, path), path);
 }
 
 /** Returns the only call that can still end the order, or `preferred` if both can. */
-export function lastHookOf({ phase, mayBeRefusedAt }: Order, preferred: 'post' | 'release'): 'post' | 'release' {
+export function hookThatEnds({ phase, mayBeRefusedAt }: Order, preferred: 'post' | 'release'): 'post' | 'release' {
   if (phase === 'posting' || phase === 'posted') return 'post';
   return phase === 'releasing' || phase === 'released' || mayBeRefusedAt === 'reserve' ? 'release' : preferred;
 }

@@ -6,7 +6,7 @@
  */
 
 import { excerpt } from '../../../model/excerpt.ts';
-import { misspeltName } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
 import type { Money, Order } from '../record/facts.ts';
@@ -37,7 +37,7 @@ export function expectedBalance(funds: number, positions: readonly Position[]): 
  * Returns undefined if the balance is as expected, and otherwise words that continue "the account", such as "has free 400. Expected free
  * 500".
  */
-export function differenceOf(found: Balance, expected: ExpectedBalance): string | undefined {
+export function describeWrongBalance(found: Balance, expected: ExpectedBalance): string | undefined {
   const compared = PARTS.filter((part) => found[part] !== undefined && expected[part] !== undefined);
   const textOf = (balance: Balance): string => compared.map((part) => `${part} ${balance[part]}`).join(', ');
   if (expected.free < 0)
@@ -103,7 +103,7 @@ const MOST_REPEATS = 8;
  * `free` that is 7 too high gives "another amount". The result is undefined if the parts of the balance disagree. `amount` is 0 if the hook
  * was to move nothing.
  */
-export function movedBy(
+export function howMoneyMoved(
   hook: keyof Hooks,
   amount: number,
   found: Balance,
@@ -124,11 +124,11 @@ export function movedBy(
  * Reads what `ledger.balance` has returned. So `{ free: "500", held: 300n, paid: null }` gives `{ free: 500, held: 300, paid: 0 }`. It
  * throws an error with advice if the value is no balance. `hadFree` says that an earlier balance of the same ledger had `free`.
  */
-export function balanceIn(value: unknown, hadFree = false): Balance {
+export function parseLedgerBalance(value: unknown, hadFree = false): Balance {
   const fields: Readonly<Record<string, unknown>> = Object(value);
   const missing = PARTS.filter((part) => fields[part] === undefined);
   for (const name of Object.keys(fields)) {
-    const meant = misspeltName(name, missing);
+    const meant = intendedNameIfTypo(name, missing);
     if (meant !== undefined) throw new Error(`its result has the field ${name}: call that ${meant}`);
   }
   if (missing.includes('free') && (hadFree || missing.length > 1))

@@ -7,7 +7,7 @@
  *     its post is done                   is wrong with any balance, since the funds do not cover both orders
  */
 import type { Outcome } from '../../kit/sink/hooks.ts';
-import { type Balance, differenceOf, expectedBalance, type Position } from './expected-balance.ts';
+import { type Balance, describeWrongBalance, expectedBalance, type Position } from './expected-balance.ts';
 
 type State = Position['state'];
 
@@ -33,7 +33,7 @@ export function differenceAfterExpiry(account: ExpiredAccount, found: Balance): 
   const { funds, amount, other } = account;
   const differences = statesOfExpired(account).map((state) => {
     const positions = [state, other].map((each) => ({ amount, state: each }));
-    return differenceOf(found, expectedBalance(funds, positions));
+    return describeWrongBalance(found, expectedBalance(funds, positions));
   });
   return differences.includes(undefined) ? undefined : differences[0];
 }

@@ -8,7 +8,7 @@ export const LEAST_FUNDS = 20;
 /** No case has more open or paid orders on one account, except the cases that compute their own amounts. */
 const ORDERS_OF_ACCOUNT = 10;
 
-export class Scale {
+export class AmountScale {
   /** The funds of a new account. */
   readonly funds: number;
   private readonly isStated: boolean;
@@ -25,7 +25,7 @@ export class Scale {
   }
 
   /** A sentence for an error that too large an account or order would explain. It begins with the full stop of the one before. */
-  get hint(): string {
+  get maxFundsHint(): string {
     return this.isStated
       ? ''
       : `. If no account can have ${this.funds} units, state the largest possible number in \`ledger.maxFunds\``;

@@ -6,8 +6,8 @@
  */
 import { preciseTime, sleep, waitUntil, within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import { thrownOf, thrownText } from '../../io/thrown.ts';
-import { MAX_LAG_MS, TIMEOUT_MS } from '../record/retries.ts';
+import { summarizeThrown, thrownText } from '../../io/thrown.ts';
+import { HOOK_TIMEOUT_MS, MAX_LAG_MS } from '../record/retries.ts';
 import { type AccountId, type Accounts, newAccount, type TestAccount } from './accounts.ts';
 
 const USUAL_AMOUNT = 5_000;
@@ -36,11 +36,11 @@ export class TopUps {
   }
 
   /** Runs work that makes orders. Their new accounts get so little that a top-up does not exceed `ledger.maxFunds`. */
-  async leavingRoom<Result>(work: () => Promise<Result>): Promise<Result> {
+  async withRoomForTopUp<Result>(work: () => Promise<Result>): Promise<Result> {
     await this.calibrate();
-    this.accounts.room = this.amount;
+    this.accounts.roomForTopUp = this.amount;
     return work().finally(() => {
-      this.accounts.room = 0;
+      this.accounts.roomForTopUp = 0;
     });
   }
 
@@ -50,7 +50,7 @@ export class TopUps {
       () => true,
       () => false,
     );
-    const isDone = (await within(depositing, TIMEOUT_MS)) === true;
+    const isDone = (await within(depositing, HOOK_TIMEOUT_MS)) === true;
     if (isDone) account.funds += this.amount;
     else account.hasUnclearTopUp = true;
     /** A job may do the work of the deposit, and must not meet the fault of the next attempt. */
@@ -66,9 +66,9 @@ export class TopUps {
     const id = await accounts.idOf(account);
     const began = preciseTime();
     const depositing = this.deposit(id, amount).catch((error: unknown) => {
-      throw new CouldNotRun('adapter', `\`ledger.deposit\` failed: ${thrownText(thrownOf(error))}`);
+      throw new CouldNotRun('adapter', `\`ledger.deposit\` failed: ${thrownText(summarizeThrown(error))}`);
     });
-    await within(depositing, TIMEOUT_MS);
+    await within(depositing, HOOK_TIMEOUT_MS);
     const ended = preciseTime();
     const readFree = async (): Promise<number | undefined> => (await accounts.balanceOf(account)).free;
     const isShown = async (): Promise<boolean> => (await readFree()) === account.funds + amount;

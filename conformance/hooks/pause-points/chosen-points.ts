@@ -15,7 +15,10 @@ function spread(points: readonly number[], most: number): readonly number[] {
  * Returns the numbers of at most `most` changes, counted from 1. A write that continues another is chosen last, since a database makes
  * many of those within one transaction.
  */
-export function chosenPoints(changes: readonly Pick<CallStep, 'continuesWrite'>[], most: number): readonly number[] {
+export function sampleOfStepNumbers(
+  changes: readonly Pick<CallStep, 'continuesWrite'>[],
+  most: number,
+): readonly number[] {
   const points = changes.map((_, index) => index + 1);
   const continues = (point: number): boolean => changes[point - 1]?.continuesWrite === true;
   const beginnings = points.filter((point) => !continues(point));

@@ -2,17 +2,17 @@
  * Offers the changes that the hooks make to files in their data folder as pause points. The *supervisor* is the harness's program that watches the system
  * calls of the hooks, and `ChangeWatch` tells it to stop a thread just before its nth change. The change can then go on, or fail with an I/O error.
  */
-import { isBusy } from '../../io/launch/tree.ts';
+import { isProcessTreeBusy } from '../../io/launch/tree.ts';
 import type { ChangeWatch } from '../../io/power/change-watch.ts';
 import { untilIdle } from './idle.ts';
-import type { PausePoints } from './pause-points.ts';
+import type { PausePointSource } from './pause-points.ts';
 
 /** A second call counts as blocked once all threads were found asleep so often. That outlasts a short pause in its work. */
 const POLLS_UNTIL_BLOCKED = 10;
 
 const JOURNAL_OF_SQLITE = /-(wal|journal)$/;
 
-export function fileWrites(files: ChangeWatch): PausePoints {
+export function fileWrites(files: ChangeWatch): PausePointSource {
   let usesSqlite = false;
   return {
     kind: 'file write',
@@ -27,7 +27,7 @@ export function fileWrites(files: ChangeWatch): PausePoints {
       const { path, supervisor } = hold.change;
       return {
         text: `is stopped before its change ${nth}, of ${path}`,
-        untilOthersWait: (haveEnded) => untilIdle(POLLS_UNTIL_BLOCKED, () => isBusy(supervisor), haveEnded),
+        untilOthersWait: (haveEnded) => untilIdle(POLLS_UNTIL_BLOCKED, () => isProcessTreeBusy(supervisor), haveEnded),
         resume: (stepFault) => (stepFault?.fault?.reply === 'I/O error' ? hold.fail() : hold.resume()),
       };
     },

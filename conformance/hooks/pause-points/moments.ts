@@ -3,13 +3,13 @@
  * comes at the start of the nth part. Nothing pauses the call there, so a short window is hit only by luck.
  */
 import { sleep, yieldToEventLoop } from '../../io/clock.ts';
-import type { CallStep, PausePoints } from './pause-points.ts';
+import type { CallStep, PausePointSource } from './pause-points.ts';
 
 /** The number of moments in one call. */
 const COUNT = 12;
 const STEPS: readonly CallStep[] = Array.from({ length: COUNT }, () => ({ isWrite: true, continuesWrite: false }));
 
-export const MOMENTS: PausePoints = {
+export const MOMENTS_AS_POINTS: PausePointSource = {
   kind: 'moment',
   stepsOf: (call) => call.then(() => STEPS),
   async pause({ nth, usualMs }) {

@@ -13,7 +13,7 @@ import type { CallRecord } from '../record/facts.ts';
 /** The call that has sent a request. */
 export type Sender = Pick<CallRecord, 'order'>;
 
-export class Balancer {
+export class ReplicaBalancer {
   private readonly urls: () => readonly string[];
   /** One entry for each request or connection that is open. */
   private readonly open: string[] = [];

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { MAX_BODY_BYTES, tooLarge } from '../../harness/mocks/forwarding.ts';
-import { afterWaiting } from '../../io/clock.ts';
+import { setStallTolerantTimeout } from '../../io/clock.ts';
 
 const BEGINNING_BYTES = 2 ** 20;
 
@@ -26,13 +26,13 @@ function read(message: IncomingMessage, bytes: number, ms?: number): Promise<Buf
       length += part.length;
       if (length > bytes) stop();
     }
-    const cancel = ms === undefined ? undefined : afterWaiting(ms, stop);
+    const cancel = ms === undefined ? undefined : setStallTolerantTimeout(ms, stop);
     message.on('data', keep).on('end', stop).on('close', stop).resume();
   });
 }
 
 /** Returns the whole of a usual body, and the first part of a large or slow one. `readableEnded` of the message tells which it was. */
-export const beginningOf = (message: IncomingMessage, ms: number): Promise<Buffer | undefined> =>
+export const readBeginningOfBody = (message: IncomingMessage, ms: number): Promise<Buffer | undefined> =>
   read(message, BEGINNING_BYTES, ms);
 
 /** Throws if the body is too large. `why` completes "a body that", and `beginning` is what was read before. */

@@ -5,24 +5,24 @@
  */
 export class HostChoice {
   /** The header that the service gets from now on. It is undefined until a call has shown which one works. */
-  known: 'of the hooks' | 'own' | undefined;
+  acceptedHeader: 'of the hooks' | 'own' | undefined;
 
   get needsOwnHost(): boolean {
-    return this.known === 'own';
+    return this.acceptedHeader === 'own';
   }
 
   /** Call this if the service has served a call with the `Host` of the hooks, or serves none with its own either. */
   keepHostOfHooks(): void {
-    this.known ??= 'of the hooks';
+    this.acceptedHeader ??= 'of the hooks';
   }
 
   /** Call this if an experiment has shown that the service needs its own address, perhaps in an earlier part of the run. */
   noteOwnHost(): void {
-    this.known = 'own';
+    this.acceptedHeader = 'own';
   }
 
   /** Call this when `works` has failed through this relay. Returns whether the service's own `Host` helps, which the relay then keeps. */
-  async triesOwnHost(relay: { keepsHost: boolean }, works: () => Promise<boolean>): Promise<boolean> {
+  async worksWithOwnHost(relay: { keepsHost: boolean }, works: () => Promise<boolean>): Promise<boolean> {
     if (!relay.keepsHost) return false;
     relay.keepsHost = false;
     const helps = await works();

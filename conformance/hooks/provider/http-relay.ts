@@ -9,11 +9,17 @@ import { request as secure } from 'node:https';
 import { noAnswerFrom, refuseIfLive } from '../../harness/mocks/forwarding.ts';
 import type { RawReply } from '../../harness/mocks/request.ts';
 import { MAX_HEADER_BYTES } from '../../harness/process/wire/outliving-server.ts';
-import { Balancer, type Sender } from './balancer.ts';
-import { beginningOf } from './bodies.ts';
+import { ReplicaBalancer, type Sender } from './balancer.ts';
+import { readBeginningOfBody } from './bodies.ts';
 import { KeptConnections } from './kept-connections.ts';
-import { OwnLinks } from './own-links.ts';
-import { type Field, fieldsIn, fieldsOfRequest, fieldsOfResponse, without } from './relayed-fields.ts';
+import { BypassLinkWatch } from './own-links.ts';
+import {
+  type Field,
+  fieldsOfRequest,
+  fieldsOfResponse,
+  headerFieldsIn,
+  withoutHeaderFields,
+} from './relayed-fields.ts';
 import { secretsHider } from './url-secrets.ts';
 
 /**
@@ -38,7 +44,7 @@ const isLoopback = (hostname: string): boolean => /^(localhost|127(\.\d+){3}|\[:
 /** Writes the rest of a message and its trailers. The sender is read no faster than the receiver takes the bytes. */
 function passRest(from: IncomingMessage, to: ClientRequest | ServerResponse): void {
   const end = (): void => {
-    if (from.rawTrailers.length > 0) to.addTrailers(fieldsIn(from.rawTrailers));
+    if (from.rawTrailers.length > 0) to.addTrailers(headerFieldsIn(from.rawTrailers));
     to.end();
   };
   if (from.readableEnded) end();
@@ -59,7 +65,7 @@ export class HttpRelay {
    */
   keepsHost: boolean;
   /** Notices a reply with a link that would lead the hooks past the relay. */
-  readonly ownLinks: OwnLinks;
+  readonly ownLinks: BypassLinkWatch;
   /**
    * If this is true, a service that hangs up is no error of the run, since a fault in its store may have caused that. The hooks then see a
    * broken connection, as they would without the relay.
@@ -70,7 +76,7 @@ export class HttpRelay {
   /** The connections to the service that serve more than one request. */
   readonly keptConnections: KeptConnections;
   /** Chooses the replica of the service for each request. */
-  balancer: Balancer;
+  balancer: ReplicaBalancer;
   private readonly service: URL;
   private readonly relay: URL;
   private readonly signal: AbortSignal;
@@ -79,12 +85,12 @@ export class HttpRelay {
   /** `signal` ends all requests. */
   constructor(directUrl: string, relayUrl: string, signal: AbortSignal) {
     this.service = new URL(directUrl);
-    this.balancer = new Balancer(() => [directUrl]);
+    this.balancer = new ReplicaBalancer(() => [directUrl]);
     this.relay = new URL(relayUrl);
     this.signal = signal;
     this.keepsHost = this.service.protocol === 'http:' && isLoopback(this.service.hostname);
     this.keptConnections = new KeptConnections(signal);
-    this.ownLinks = new OwnLinks(this.service);
+    this.ownLinks = new BypassLinkWatch(this.service);
     this.withoutSecrets = secretsHider(directUrl);
   }
 
@@ -92,7 +98,7 @@ export class HttpRelay {
    * Returns the path as a report may show it. The path of the service's URL may hold a credential, so with the URL `/t/s3cr3t`, the path
    * `/t/s3cr3t/charges` gives `/charges`.
    */
-  shown(path: string): string {
+  pathForReport(path: string): string {
     const prefix = this.service.pathname.replace(/\/$/, '');
     return this.withoutSecrets(path.startsWith(prefix) ? path.slice(prefix.length) : path) || '/';
   }
@@ -126,9 +132,9 @@ export class HttpRelay {
     const fields = fieldsOfResponse(reply, service, this.relay);
     if (delivery === 'streamed' && !hasLeft)
       return { status, pipeTo: (response) => this.pipe(reply, fields, response) };
-    const body = (await beginningOf(reply, REPLY_MS)) ?? Buffer.alloc(0);
+    const body = (await readBeginningOfBody(reply, REPLY_MS)) ?? Buffer.alloc(0);
     reply.destroy();
-    return { status, headers: headersOf(without(fields, /^trailer$/i)), body };
+    return { status, headers: headersOf(withoutHeaderFields(fields, /^trailer$/i)), body };
   }
 
   /**
@@ -162,7 +168,7 @@ export class HttpRelay {
       outgoing.on('error', (error) => {
         /** The service may have closed the connection before it got the request, which the hooks can meet without the relay too. */
         const hasKeptConnectionBroken = outgoing.reusedSocket && !isStopped;
-        if (hasKeptConnectionBroken) keptConnections.giveUp();
+        if (hasKeptConnectionBroken) keptConnections.stopReusing();
         if (this.mayBreakOff || hasKeptConnectionBroken) resolve(undefined);
         else reject(noAnswerFrom(service, error));
       });
@@ -184,7 +190,7 @@ export class HttpRelay {
     const hasBody = method !== 'HEAD' && status !== 204 && status !== 304;
     const isChunked = hasBody && reply.headers['content-length'] === undefined && httpVersion === '1.1';
     response.sendDate = false;
-    response.writeHead(status, statusMessage, (isChunked ? fields : without(fields, /^trailer$/i)).flat());
+    response.writeHead(status, statusMessage, (isChunked ? fields : withoutHeaderFields(fields, /^trailer$/i)).flat());
     if (!reply.complete && reply.readableLength === 0) response.flushHeaders();
     this.openStreams++;
     response.once('close', () => this.openStreams--);

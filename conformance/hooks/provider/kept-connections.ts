@@ -38,12 +38,12 @@ export class KeptConnections {
 
   /** Call this with each request that has got the agent, once the header of its reply has arrived. */
   noteReply(outgoing: ClientRequest, reply: IncomingMessage): void {
-    if (!promisesToKeep(reply)) this.giveUp();
+    if (!promisesToKeep(reply)) this.stopReusing();
     if (this.isGivenUp) outgoing.shouldKeepAlive = false;
   }
 
   /** From now on, each request gets a connection of its own. */
-  giveUp(): void {
+  stopReusing(): void {
     this.isGivenUp = true;
     for (const socket of Object.values(this.agent.freeSockets).flat()) socket?.destroy();
   }

@@ -14,19 +14,19 @@ import { type EffectSpec, type RouteSpec, routeOf, type Service, type Spec } fro
 import { BLANK_CALL, type CallEvent } from '../../harness/events/events.ts';
 import type { Backend } from '../../harness/mocks/backend.ts';
 import { LastingFaults } from '../../harness/mocks/lasting-faults.ts';
-import { Pages } from '../../harness/mocks/pages.ts';
+import { PaymentPages } from '../../harness/mocks/pages.ts';
 import { providerFaultsAt } from '../../harness/mocks/provider-faults.ts';
 import {
-  callOf,
   httpReply,
   jsonReply,
   type MockCall,
   type MockRequest,
+  matchToRoute,
   type RawReply,
 } from '../../harness/mocks/request.ts';
 import type { ProviderFault } from '../../harness/search/faults.ts';
 import { wallTime } from '../../io/clock.ts';
-import type { Books, ProviderEntry } from '../record/provider-books.ts';
+import type { ProviderEntry, SimulatedProvider } from '../record/provider-books.ts';
 import {
   backendsAfterDay,
   backendsOfFirstDay,
@@ -42,7 +42,7 @@ import type { Webhooks } from './webhooks.ts';
  */
 function newLastingFaults(spec: Spec): LastingFaults {
   const run = { spec, events: [], phase: undefined, record: () => {}, disturbed: () => {}, now: wallTime };
-  return new LastingFaults(run, new Pages(run));
+  return new LastingFaults(run, new PaymentPages(run));
 }
 
 /** Describes a call as `LastingFaults` wants it: its fault, its provider, its idempotency key and its effect. The other fields stay blank. */
@@ -58,7 +58,7 @@ export const defaultProviderFaultsOf = ({ preset }: Service): readonly ProviderF
 /** A `reply` of the file without the state looks the same for a pending payment, so no hooks could tell. */
 const showsState = ({ reply }: RouteSpec): boolean => reply === undefined || JSON.stringify(reply).includes('{status}');
 
-export class Mocks implements Books {
+export class Mocks implements SimulatedProvider {
   readonly hasHolds: boolean;
   readonly compared: readonly string[];
   private readonly effect: EffectSpec;
@@ -78,7 +78,7 @@ export class Mocks implements Books {
      * might convert them.
      */
     this.compared = isPreset && areProvidersCalledDirectly ? ['amount', 'currency'] : [];
-    this.providers = { spec, isPreset, ledger: emptyLedger(nonce, (change) => webhooks.post(change)) };
+    this.providers = { spec, isPreset, ledger: emptyLedger(nonce, (change) => webhooks.queueEventsOf(change)) };
     this.backends = backendsOfFirstDay(this.providers, nonce);
     this.lastingFaults = newLastingFaults(spec);
   }
@@ -90,7 +90,7 @@ export class Mocks implements Books {
   /** True if this request can meet the fault, which is one that only some providers have. */
   canHave(request: MockRequest, providerFault: ProviderFault): boolean {
     return this.backends.main.some((backend) => {
-      const call = callOf(backend.service, request);
+      const call = matchToRoute(backend.service, request);
       if (call === undefined) return false;
       const further = showsState(call.route) ? defaultProviderFaultsOf(backend.service) : [];
       return providerFaultsAt(call, backend, this.providers.spec, further).includes(providerFault);
@@ -105,7 +105,7 @@ export class Mocks implements Books {
     const backends = request.path.endsWith('/search') ? this.backends.search : this.backends.main;
     for (const backend of backends) {
       /** A request is a *call* if its route belongs to an effect of the file, as a capture does. */
-      const call = callOf(backend.service, request);
+      const call = matchToRoute(backend.service, request);
       if (call !== undefined) {
         const fault = declines && backend.canDecline(call) ? 'refused' : (providerFault ?? null);
         const { reply } = await this.lastingFaults.handle(backend, call, eventOf(backend, call, fault));

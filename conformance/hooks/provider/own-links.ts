@@ -25,7 +25,7 @@ function decoded(bytes: Buffer, encoding: string | undefined): string {
   }
 }
 
-export class OwnLinks {
+export class BypassLinkWatch {
   /** True once any response has had such a link. */
   wasSeen = false;
   private readonly link: RegExp;

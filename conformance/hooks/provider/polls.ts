@@ -37,7 +37,7 @@ export function pendingReply({ request, repeats }: Poll, realReply: RawReply): R
   return request.reply;
 }
 
-export class Polls {
+export class PollDetector {
   private readonly ofCalls = new WeakMap<CallRecord, SeenRequest[]>();
   /** The order for which each request was sent first. */
   private readonly owners = new Map<string, Order>();

@@ -2,7 +2,7 @@
 import type { ProviderFault } from '../../harness/search/faults.ts';
 
 /** The suite for hooks injects these, each as a row of `../interruptions/table.ts`. The harness's other provider faults concern refunds or agents. */
-export const OBEYED_PROVIDER_FAULTS = [
+export const SUPPORTED_PROVIDER_FAULTS = [
   'pending',
   'pending-fails',
   'needs-action',

@@ -15,14 +15,14 @@ import { isHopByHop } from '../../harness/mocks/forwarding.ts';
 export type Field = [name: string, value: string];
 
 /** Pairs up Node's flat list of names and values. */
-export const fieldsIn = (list: readonly string[]): Field[] =>
+export const headerFieldsIn = (list: readonly string[]): Field[] =>
   list.flatMap((name, index): Field[] => (index % 2 === 0 ? [[name, list[index + 1] ?? '']] : []));
 
-export const without = (fields: readonly Field[], names: RegExp): Field[] =>
+export const withoutHeaderFields = (fields: readonly Field[], names: RegExp): Field[] =>
   fields.filter(([name]) => !names.test(name));
 
 const endToEnd = ({ rawHeaders, headers }: IncomingMessage): Field[] =>
-  fieldsIn(rawHeaders).filter(([name]) => !isHopByHop(name, headers.connection));
+  headerFieldsIn(rawHeaders).filter(([name]) => !isHopByHop(name, headers.connection));
 
 /** Node sends any other method in chunks, unless the request has a length. */
 const USUALLY_WITHOUT_BODY = /^(GET|HEAD|DELETE|OPTIONS|TRACE)$/;
@@ -43,7 +43,7 @@ function framingOf(request: IncomingMessage, beginning: Buffer): Field[] {
 }
 
 export function fieldsOfRequest(request: IncomingMessage, beginning: Buffer, host: string): Field[] {
-  const others = without(endToEnd(request), /^(host|content-length|trailer)$/i);
+  const others = withoutHeaderFields(endToEnd(request), /^(host|content-length|trailer)$/i);
   return [['Host', host], ...others, ...framingOf(request, beginning)];
 }
 

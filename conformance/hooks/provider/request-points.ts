@@ -3,7 +3,7 @@
  * file uses to list the steps of a call and to pause one. Concurrent calls count as blocked once the server has been quiet for a while.
  */
 import { quietTimeFor, untilQuiet } from '../pause-points/idle.ts';
-import type { PausePoints } from '../pause-points/pause-points.ts';
+import type { PausePointSource } from '../pause-points/pause-points.ts';
 import type { ProviderServer } from './provider-server.ts';
 
 /** `watchProcesses` returns a function that says whether the hooks are computing. */
@@ -11,7 +11,7 @@ export function requestPoints(
   provider: ProviderServer,
   kind: 'request' | 'reply',
   watchProcesses: () => () => boolean,
-): PausePoints {
+): PausePointSource {
   const barrier = provider.barriers[kind];
   return {
     kind,

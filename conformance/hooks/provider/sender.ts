@@ -3,7 +3,7 @@
  * `PUT /holds/<key-2>` belongs to the second because it has that key, and a body with `amount=1901` to the order for that amount.
  */
 
-import { keyOf } from '../../kit/sink/provider-key.ts';
+import { providerKeyOf } from '../../kit/sink/provider-key.ts';
 import type { CallRecord } from '../record/facts.ts';
 
 export interface RequestText {
@@ -23,7 +23,7 @@ export interface Sender {
 
 /** Returns the first of these calls whose key the request has, or else the first whose amount it has. */
 function callNamedIn({ text, hasAmountOfAct }: RequestText, calls: readonly CallRecord[]): CallRecord | undefined {
-  const byKey = calls.find(({ order }) => text.includes(keyOf(order.call)));
+  const byKey = calls.find(({ order }) => text.includes(providerKeyOf(order.call)));
   if (byKey !== undefined || !hasAmountOfAct) return byKey;
   const words = text.split(/\W+/);
   return calls.find(({ order }) => words.includes(String(order.call.act.amount)));

@@ -13,8 +13,8 @@ import { refuseIfLive } from '../../harness/mocks/forwarding.ts';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
 import { OpaqueStore } from '../stores/opaque/opaque-store.ts';
 import { WriteRelay } from '../stores/opaque/write-relay.ts';
-import type { StoreOfHooks, StoreUser } from '../stores/store.ts';
-import { Balancer } from './balancer.ts';
+import type { ClientOfStore, StoreOfHooks } from '../stores/store.ts';
+import { ReplicaBalancer } from './balancer.ts';
 import { HttpRelay } from './http-relay.ts';
 import type { ProviderServer } from './provider-server.ts';
 import { StreamBalancer } from './stream-balancer.ts';
@@ -61,7 +61,7 @@ export class ServiceRelay {
   private readonly provider: ProviderServer;
   private readonly service: URL;
   /** Chooses a replica for each connection whose bytes pass unread. */
-  private ofConnections = new Balancer(() => [this.service.href]);
+  private ofConnections = new ReplicaBalancer(() => [this.service.href]);
   /** Present if the service has replicas. It takes the connections of HTTP/2. */
   private streams: StreamBalancer | undefined;
   /** The connections that have sent nothing yet. */
@@ -71,7 +71,7 @@ export class ServiceRelay {
     directUrl: string,
     bytes: WriteRelay,
     provider: ProviderServer,
-    user: StoreUser,
+    user: ClientOfStore,
     end: AbortSignal,
   ) {
     this.url = throughRelay(directUrl, bytes.port);
@@ -87,7 +87,7 @@ export class ServiceRelay {
   static async open(
     directUrl: string,
     provider: ProviderServer,
-    user: StoreUser,
+    user: ClientOfStore,
     end: AbortSignal,
   ): Promise<ServiceRelay> {
     const bytes = await WriteRelay.listening((client) => relay.accept(client));
@@ -99,7 +99,7 @@ export class ServiceRelay {
    * The writes of the hooks, offered as pause points in the same way as those to a store such as Redis. It is undefined until the hooks have sent anything but
    * HTTP/1.1.
    */
-  get asStore(): StoreOfHooks | undefined {
+  get nonHttpAsStore(): StoreOfHooks | undefined {
     return this.bytes.traffic > 0 ? this.byteStore : undefined;
   }
 
@@ -111,9 +111,9 @@ export class ServiceRelay {
 
   /** From now on, requests, streams and other connections are spread over the replicas whose URLs this function returns. `most` is their greatest number. */
   async spreadOver(urls: () => readonly string[], most = urls().length): Promise<void> {
-    if (most > 1) this.streams = await StreamBalancer.open(new Balancer(urls));
-    this.http.balancer = new Balancer(urls);
-    this.ofConnections = new Balancer(urls);
+    if (most > 1) this.streams = await StreamBalancer.open(new ReplicaBalancer(urls));
+    this.http.balancer = new ReplicaBalancer(urls);
+    this.ofConnections = new ReplicaBalancer(urls);
   }
 
   close(): void {

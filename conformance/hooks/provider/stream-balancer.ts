@@ -14,7 +14,7 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
-import type { Balancer } from './balancer.ts';
+import type { ReplicaBalancer } from './balancer.ts';
 
 const ignore = (): void => {};
 const endsStream = (flags: number): boolean => (flags & constants.NGHTTP2_FLAG_END_STREAM) !== 0;
@@ -25,7 +25,7 @@ export class StreamBalancer {
   private readonly sessions = new Map<string, ClientHttp2Session>();
 
   /** Starts to listen on a loopback port. */
-  static async open(balancer: Balancer): Promise<StreamBalancer> {
+  static async open(balancer: ReplicaBalancer): Promise<StreamBalancer> {
     const streams = new StreamBalancer();
     streams.server.on('stream', (stream: ServerHttp2Stream, headers) => {
       stream.on('error', ignore);

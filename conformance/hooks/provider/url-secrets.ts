@@ -2,7 +2,7 @@
  * Hides the secrets of a service's URL in the text of a report. The login, the path and the query may hold a credential, and HTTP clients quote URLs in their
  * errors. For example, with the URL `https://pay.example/t/s3cr3tT0ken`, the text `POST /t/s3cr3tT0ken` becomes `POST /***`.
  */
-import { decoded } from '../../../model/lenient.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
 
 const MASK = '***';
 /** A message may be cut off within a token, so a token is recognised by so many of its first characters. */
@@ -13,7 +13,9 @@ export const escapedForRegExp = (text: string): string => text.replace(/[^\w]/g,
 /** True if a part is long, or has eight characters with a digit or a capital. A plain word, such as "payments", is hidden only as a part of the URL. */
 const looksLikeToken = (part: string): boolean => part.length >= 2 * TOKEN_START || /^(?=.*[\dA-Z]).{8}/.test(part);
 
-const spellingsOf = (part: string): readonly string[] => [...new Set([part, decoded(part), encodeURIComponent(part)])];
+const spellingsOf = (part: string): readonly string[] => [
+  ...new Set([part, decodeUrlPart(part), encodeURIComponent(part)]),
+];
 
 /** Returns a function that hides those parts of this URL in any text. */
 export function secretsHider(url: string): (text: string) => string {

@@ -6,11 +6,11 @@
 import type { Service, Spec } from '../../harness/effects-file/spec.ts';
 import type { LedgerEvent } from '../../harness/mocks/ledger.ts';
 import type { WebhookEvent } from '../../harness/mocks/presets/preset.ts';
-import { eventsOf, signed, signingOf } from '../../harness/mocks/webhooks.ts';
-import { afterWaiting, timeoutSignal } from '../../io/clock.ts';
-import { jsonText } from '../../io/exact-json.ts';
+import { signingOf, signWebhook, webhookEventsOf } from '../../harness/mocks/webhooks.ts';
+import { setStallTolerantTimeout, timeoutSignal } from '../../io/clock.ts';
+import { stringifyKeepingLongIntegers } from '../../io/exact-json.ts';
 import { fetchText } from '../../kit/hooks/wire.ts';
-import { TIMEOUT_MS } from '../record/retries.ts';
+import { HOOK_TIMEOUT_MS } from '../record/retries.ts';
 
 /** An event is usually delivered between two calls. But a hook may wait for its event, and then gets it after so long. */
 const DELAY_MS = 100;
@@ -27,7 +27,7 @@ interface Waiting extends WebhookEvent {
 }
 
 /** The hooks of the current trial, as the sender of webhooks sees them. */
-export interface Receiver {
+export interface WebhookReceiver {
   /** Resolves with the base URL of the hooks. It starts them if they were killed. */
   url(): Promise<string>;
   /** Returns the time on the clock of the hooks, in ms since 1970. A signature must have that time. */
@@ -40,7 +40,7 @@ export interface Receiver {
 
 export class Webhooks {
   /** It is undefined between two trials, and no event is sent then. */
-  receiver: Receiver | undefined;
+  receiver: WebhookReceiver | undefined;
   private readonly spec: Spec;
   private readonly nonce: string;
   private readonly waiting = new Set<Waiting>();
@@ -57,14 +57,18 @@ export class Webhooks {
    * Queues the events for a change at the mock. `change.resource` is the hold or payment that has changed, and its effect names the provider in
    * `at`.
    */
-  post(change: LedgerEvent): void {
+  queueEventsOf(change: LedgerEvent): void {
     const service = this.spec.services.find(({ name }) => name === change.resource.call.effect.at);
     if (service?.webhook === undefined || this.receiver === undefined) return;
     const stamped = { ...change, at: Math.floor(this.receiver.now() / 1000) };
-    for (const event of eventsOf(service, stamped, () => `evt_${this.nonce}_${++this.count}`)) {
+    for (const event of webhookEventsOf(service, stamped, () => `evt_${this.nonce}_${++this.count}`)) {
       const waiting = { ...event, service, refusals: 0 };
       this.waiting.add(waiting);
-      afterWaiting(DELAY_MS, () => this.waiting.has(waiting) && this.receiver?.isInCall() && this.deliverAll(), false);
+      setStallTolerantTimeout(
+        DELAY_MS,
+        () => this.waiting.has(waiting) && this.receiver?.isInCall() && this.deliverAll(),
+        false,
+      );
     }
   }
 
@@ -76,7 +80,7 @@ export class Webhooks {
     return this.delivering;
   }
 
-  private async deliver(event: Waiting, receiver: Receiver): Promise<void> {
+  private async deliver(event: Waiting, receiver: WebhookReceiver): Promise<void> {
     const isBetweenCalls = !receiver.isInCall();
     const status = await this.send(event, receiver).catch(() => undefined);
     const text = `${event.service.name} sends the webhook ${event.type}: ${status === undefined ? 'no response' : `answered ${status}`}`;
@@ -87,12 +91,12 @@ export class Webhooks {
     if (isAcknowledged || event.refusals >= MOST_REFUSALS) this.waiting.delete(event);
   }
 
-  private async send({ service, json }: Waiting, receiver: Receiver): Promise<number> {
+  private async send({ service, json }: Waiting, receiver: WebhookReceiver): Promise<number> {
     const [method = '', path = ''] = service.webhook?.to.split(' ') ?? [];
     const base = (await receiver.url()).replace(/\/$/, '');
-    const message = signed(this.spec, signingOf(service), json, receiver.now());
+    const message = signWebhook(this.spec, signingOf(service), json, receiver.now());
     const headers = { 'content-type': 'application/json', ...message.headers };
-    const options = { method, headers, signal: timeoutSignal(TIMEOUT_MS) };
-    return (await fetchText(`${base}${path}`, options, jsonText(message.json))).status;
+    const options = { method, headers, signal: timeoutSignal(HOOK_TIMEOUT_MS) };
+    return (await fetchText(`${base}${path}`, options, stringifyKeepingLongIntegers(message.json))).status;
   }
 }

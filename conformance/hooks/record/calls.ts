@@ -10,7 +10,8 @@ export const isDefinite = (outcome: Outcome): boolean => outcome !== 'unknown' &
 export const PHASE_AFTER = { reserve: 'held', post: 'posted', release: 'released', lookUp: 'posted' } as const;
 
 /** A *probe* is a post of a released key, by which the suite sees whether a hold is left. The kit never makes that call. */
-export const isProbe = ({ hook, phaseBefore }: CallRecord): boolean => hook === 'post' && phaseBefore === 'released';
+export const isPostOfReleasedKey = ({ hook, phaseBefore }: CallRecord): boolean =>
+  hook === 'post' && phaseBefore === 'released';
 
 /** True if the relay has kept the operation of this call pending, by repeating the reply to an earlier poll. */
 export const hasMetStaleReply = ({ sent }: CallRecord): boolean => sent.some(({ fault }) => fault?.reply === 'stale');
@@ -19,4 +20,4 @@ export const hasMetStaleReply = ({ sent }: CallRecord): boolean => sent.some(({ 
 export const kitHookOf = (hook: keyof Hooks): HookName => (hook === 'reverse' ? 'post' : hook);
 
 /** Returns the name of the hook as reports and docs/hooks.md spell it, such as `lookup` or `reverse`. */
-export const nameOf = ({ hook, order }: CallRecord): string => hookFor(hook, order.call).toLowerCase();
+export const hookNameOfCall = ({ hook, order }: CallRecord): string => hookFor(hook, order.call).toLowerCase();

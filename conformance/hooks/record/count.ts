@@ -8,10 +8,10 @@
  * `answers`, nothing does, and the suite has only the responses of the hooks.
  */
 export const RECORDS = ['test provider', 'mock', 'list', 'answers'] as const;
-export type Records = (typeof RECORDS)[number];
+export type RecordsKind = (typeof RECORDS)[number];
 
 /** How many holds and effects exist for one order. A number is undefined if the books do not show it. */
-export interface Count {
+export interface HoldsAndEffects {
   readonly held: number | undefined;
   readonly posted: number | undefined;
   /** How many holds of the order have ended. */

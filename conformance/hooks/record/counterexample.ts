@@ -14,12 +14,18 @@
 
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { TrialCheck } from '../../harness/trial.ts';
-import { hasInterruption, hasWaited, interruptedJobOf, isKillOfService, withoutInterruption } from './circumstances.ts';
+import {
+  circumstancesOfPlainCalls,
+  hasInterruption,
+  hasWaited,
+  interruptedJobOf,
+  isKillOfService,
+} from './circumstances.ts';
 import type { Order } from './facts.ts';
 import type { StatementRecord } from './statements.ts';
 import type { Trace } from './trace.ts';
 import { transactionLeftOpen } from './transactions.ts';
-import { type HookViolation, RULE_OF, reasonFor } from './violation.ts';
+import { type HookViolation, RULE_OF_HOOK, reasonFor } from './violation.ts';
 
 export interface HookCounterexample {
   readonly violation: HookViolation;
@@ -46,7 +52,7 @@ function circumstancesInTrace({ violation, trace, order }: HookCounterexample): 
   const ofJob = interruptedJobOf(trace, order);
   if (ofJob !== undefined) return ofJob;
   if (hasWaited(trace)) return { after: 'wait', ...(isKillOfService(trace.events.at(-1)) && { killed: 'service' }) };
-  return hasInterruption(trace) ? { after: 'unknown' } : withoutInterruption(trace, violation.hook, order);
+  return hasInterruption(trace) ? { after: 'unknown' } : circumstancesOfPlainCalls(trace, violation.hook, order);
 }
 
 /** Call this at the moment of the violation, which is `now`, since the transactions go on. `statements` are all of the case. */
@@ -69,16 +75,16 @@ export function withSimplerRun(failure: HookFailure, simpler: HookCounterexample
   const isSameBug = simpler.violation.hook === hook && simpler.violation.code === code;
   /** `foundAs` keeps the original hook and code, since the user may have listed those as a known failure. */
   const original = !isSameBug && { foundAs: `${hook} ${code}` };
-  const circumstances = withoutInterruption(simpler.trace, simpler.violation.hook, simpler.order);
+  const circumstances = circumstancesOfPlainCalls(simpler.trace, simpler.violation.hook, simpler.order);
   return { ...failure, ...simpler, circumstances: { ...circumstances, ...original } };
 }
 
 /** Returns the failed check of the report. `shown` has the indexes of the steps that the report shows at first. */
-export const checkOf = (
+export const failedCheckOf = (
   { violation, circumstances, mayBeLate }: HookFailure,
   shown: readonly number[],
 ): TrialCheck => ({
-  clause: RULE_OF[violation.hook],
+  clause: RULE_OF_HOOK[violation.hook],
   ok: false,
   saw: violation.saw,
   reason: reasonFor(violation, circumstances, shown),

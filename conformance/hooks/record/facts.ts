@@ -185,7 +185,7 @@ export type RequestFact = Readonly<
 >;
 
 /** Tells which code has sent a request. */
-export interface Origin {
+export interface RequestOrigin {
   /** Such as `POST /charges`. */
   readonly route?: string | undefined;
   /** The lines of the user's code, the innermost first. They are recorded only while a failure is repeated. */
@@ -218,7 +218,7 @@ export type CaseFact = Readonly<
       text: string;
       sender: CallRecord;
       hasFault: boolean;
-    } & Origin)
+    } & RequestOrigin)
 >;
 
 export type Fact = OrderFact | CallFact | RequestFact | CaseFact;

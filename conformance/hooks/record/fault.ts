@@ -12,7 +12,7 @@ import type { CallFault, ProviderFault } from '../../harness/search/faults.ts';
  */
 export interface HookFault extends CallFault<'silence' | 'stale' | 'conflict' | 'lock timeout' | 'I/O error'> {
   /** A fault that only some providers have, such as a capture that stays pending. The mock carries it out. */
-  readonly quirk?: ProviderFault;
+  readonly providerFault?: ProviderFault;
   /** The request fails permanently, so a refusal is true. */
   readonly declines?: boolean;
   /** The relay to a store awaits this before it cuts the connection. The store has had the statement by then, if it gets it at all. */

@@ -16,13 +16,13 @@
 import { thrownText } from '../../io/thrown.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hasMetStaleReply, isDefinite, PHASE_AFTER } from './calls.ts';
-import type { Count } from './count.ts';
+import type { HoldsAndEffects } from './count.ts';
 import type { CallRecord, CompletedCall, Order, OrderState } from './facts.ts';
 import type { CaseHistory } from './history.ts';
-import { type Code, callText, type HookViolation } from './violation.ts';
+import { callText, type HookViolation, type ViolationCode } from './violation.ts';
 
 /** Returns a clause such as "the books have no hold and 2 effects for that key". */
-function countText({ held, posted }: Count): string {
+function countText({ held, posted }: HoldsAndEffects): string {
   const part = (count: number | undefined, noun: string): readonly string[] =>
     count === undefined ? [] : [`${count || 'no'} ${noun}${count > 1 ? 's' : ''}`];
   return `the books have ${[...part(held, 'hold'), ...part(posted, 'effect')].join(' and ')} for that key`;
@@ -34,8 +34,8 @@ function countText({ held, posted }: Count): string {
  */
 export function judgeResponse(
   called: CallRecord,
-  before: Count,
-  after: Count,
+  before: HoldsAndEffects,
+  after: HoldsAndEffects,
   mayLookUpLag: boolean,
 ): HookViolation | undefined {
   const { hook, outcome, sent } = called;
@@ -65,7 +65,7 @@ export function judgeResponse(
 }
 
 /** Completes "Expected" in the message of a violation with this code. */
-function expectedFor(code: Code, called: CallRecord): string {
+function expectedFor(code: ViolationCode, called: CallRecord): string {
   const { hook, storeFault } = called;
   switch (code) {
     case 'hooks/twice':
@@ -92,7 +92,7 @@ function expectedFor(code: Code, called: CallRecord): string {
  * Returns the violation of a hook that has given no definite response in all its tries. `called` is the last try. An order `isDeclined` if the simulated
  * provider refuses it.
  */
-export function judgeLastTry(called: CompletedCall, count: Count): HookViolation {
+export function judgeLastTry(called: CompletedCall, count: HoldsAndEffects): HookViolation {
   const { hook, order, outcome, why, sent, thrown } = called;
   const withoutFault = 'No fault was injected into this call.';
   if (thrown !== undefined)
@@ -127,7 +127,7 @@ export function judgeOpenPost(called: CompletedCall, ofOtherKey: Outcome): HookV
 }
 
 /** True if this lookup asks about an unclear post, and the books do not show that the post has had its effect. */
-export const asksAboutOpenPost = ({ hook, order }: CallRecord, { posted = 0 }: Count): boolean =>
+export const asksAboutOpenPost = ({ hook, order }: CallRecord, { posted = 0 }: HoldsAndEffects): boolean =>
   hook === 'lookUp' && order.phase === 'posting' && posted === 0;
 
 /**
@@ -144,7 +144,12 @@ export function judgeReference(called: CompletedCall, { calls }: CaseHistory): H
 }
 
 /** Returns the code of what is wrong with a response, or undefined if the counts before and after its call allow it. */
-function codeOfFalseResponse(called: CallRecord, before: Count, after: Count, mayLookUpLag: boolean): Code | undefined {
+function codeOfFalseResponse(
+  called: CallRecord,
+  before: HoldsAndEffects,
+  after: HoldsAndEffects,
+  mayLookUpLag: boolean,
+): ViolationCode | undefined {
   const { hook, order, outcome } = called;
   const { held = 0, posted = 0 } = after;
   const isLateReserve = hook === 'reserve' && order.phase !== 'new' && order.phase !== 'held';
@@ -158,7 +163,11 @@ function codeOfFalseResponse(called: CallRecord, before: Count, after: Count, ma
 }
 
 /** "not now" from `reserve` says that it has made no hold, and that none is still on its way. */
-function codeOfFalseNotNow({ hook, sent }: CallRecord, before: Count, after: Count): Code | undefined {
+function codeOfFalseNotNow(
+  { hook, sent }: CallRecord,
+  before: HoldsAndEffects,
+  after: HoldsAndEffects,
+): ViolationCode | undefined {
   const hasHeld = (after.held ?? 0) > (before.held ?? 0);
   /**
    * A delayed write may yet make a hold. Without records, that request may be a mere login, so only the balance is checked when it arrives.
@@ -174,10 +183,10 @@ function codeOfFalseNotNow({ hook, sent }: CallRecord, before: Count, after: Cou
  */
 function codeOfFalseDefiniteResponse(
   called: CallRecord,
-  before: Count,
-  after: Count,
+  before: HoldsAndEffects,
+  after: HoldsAndEffects,
   mayLookUpLag: boolean,
-): Code | undefined {
+): ViolationCode | undefined {
   const { hook, order, outcome, sent } = called;
   const hadFault =
     called.storeFault !== undefined || sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
@@ -214,7 +223,7 @@ function mayRefuse(hook: HookName, { phase, isDeclined, hasFailedAtProvider, may
 export function withPossiblyLostHold(
   violation: HookViolation,
   { outlived, phase }: OrderState,
-  { held }: Count,
+  { held }: HoldsAndEffects,
 ): HookViolation {
   const hasFailed = violation.code === 'hooks/refused-without-reason' || violation.code === 'hooks/never-clear';
   const mayBeLost = outlived === 'a wait' || (outlived === 'a kill' && held === undefined);
@@ -227,9 +236,9 @@ export function withPossiblyLostHold(
  * Checks the counts of an order between calls: at most one hold and one effect, a hold only while the order is held, and an effect once it
  * is posted.
  */
-export function judgeBooks({ phase, name }: Order, count: Count): HookViolation | undefined {
+export function judgeBooks({ phase, name }: Order, count: HoldsAndEffects): HookViolation | undefined {
   const { held, posted, endedHolds = 0 } = count;
-  const violation = (hook: HookName, code: Code, when: string, expected: string): HookViolation => ({
+  const violation = (hook: HookName, code: ViolationCode, when: string, expected: string): HookViolation => ({
     hook,
     code,
     saw: `${when}, and now ${countText(count)}. Expected ${expected}.`,

@@ -10,7 +10,7 @@
  * | any other string, and a number that is as long as that of a card | `?` |
  */
 import type { Value } from '../../harness/stores/values.ts';
-import { keyOf } from '../../kit/sink/provider-key.ts';
+import { providerKeyOf } from '../../kit/sink/provider-key.ts';
 import type { Order } from './facts.ts';
 
 /** The currency of the test's acts. */
@@ -34,12 +34,12 @@ interface Name {
 /** A store may keep a key of 32 hexadecimal digits as a UUID. */
 const withoutDashesOfUuid = (text: string): string => (UUID.test(text) ? text.replaceAll('-', '') : text);
 
-export class TestNames {
+export class NamesOfOrders {
   private readonly byText = new Map<string, Name>();
   private readonly pattern: RegExp;
 
   constructor(orders: readonly Order[]) {
-    for (const order of orders) this.add(keyOf(order.call), order, 'key', 'key');
+    for (const order of orders) this.add(providerKeyOf(order.call), order, 'key', 'key');
     for (const order of orders) {
       this.add(order.call.handleId, order, 'key', 'handle');
       this.add(order.accountId ?? order.call.act.account, order, 'account', 'account');

@@ -11,12 +11,12 @@ import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { SourceLine, Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import { thrownText } from '../../io/thrown.ts';
-import { keyOf } from '../../kit/sink/provider-key.ts';
-import { isProbe, nameOf } from './calls.ts';
+import { providerKeyOf } from '../../kit/sink/provider-key.ts';
+import { hookNameOfCall, isPostOfReleasedKey } from './calls.ts';
 import type { CallRecord, CompletedCall } from './facts.ts';
 import type { OwnedStatement } from './owners.ts';
 import type { StatementStep } from './statement-steps.ts';
-import { codeOf, resultOf, type Style } from './statement-text.ts';
+import { resultTextOf, type StatementStyle, statementTextOf } from './statement-text.ts';
 import { callOfStep, isStatement, type ReportStep, type StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 import { callText } from './violation.ts';
@@ -50,14 +50,14 @@ function responseText({ order, outcome, thrown, response, why = response }: Comp
 
 function lineOfEvent(event: TraceEvent): Line {
   if (event.type === 'note') return { from: 'kit', to: null, kind: event.kind, text: event.text };
-  const hook = nameOf(event.called);
+  const hook = hookNameOfCall(event.called);
   if (event.type === 'request') {
     const text = event.times === 1 ? event.text : `${event.text} (${event.times} times)`;
     return { from: hook, to: 'provider', kind: event.kind, text };
   }
   if (event.type === 'response') return { from: hook, to: 'kit', kind: 'message', text: responseText(event.called) };
   const text = `calls ${hook} for ${event.called.order.name}`;
-  if (!isProbe(event.called)) return { from: 'kit', to: hook, kind: 'message', text };
+  if (!isPostOfReleasedKey(event.called)) return { from: 'kit', to: hook, kind: 'message', text };
   return { from: 'kit', to: null, kind: 'message', text: `the test ${text}, to see whether a hold is left` };
 }
 
@@ -82,19 +82,19 @@ function senderOf({ called, isDuringCall, statement }: OwnedStatement, connectio
 
 function lineOfStatement(
   { owned, begin, commit, isLasting }: StatementStep,
-  style: Style,
+  style: StatementStyle,
   connections: object[],
 ): Line {
-  const result = resultOf(owned, style);
+  const result = resultTextOf(owned, style);
   const parts = [
-    ...(begin === undefined ? [] : [codeOf(begin.contents.pieces, style)]),
-    `${codeOf(owned.contents.pieces, style)}${result && ` → ${result}`}`,
+    ...(begin === undefined ? [] : [statementTextOf(begin.contents.pieces, style)]),
+    `${statementTextOf(owned.contents.pieces, style)}${result && ` → ${result}`}`,
     ...(commit === undefined ? [] : ['COMMIT']),
   ];
   /** A statement `isLasting` if it has changed rows and its transaction has committed. */
   const kindWithoutFault = isLasting ? 'effect' : 'message';
   return {
-    from: owned.called === undefined ? 'background' : nameOf(owned.called),
+    from: owned.called === undefined ? 'background' : hookNameOfCall(owned.called),
     to: 'store',
     sender: senderOf(owned, connections),
     kind: owned.statement.fault === undefined ? kindWithoutFault : 'fault',
@@ -103,8 +103,8 @@ function lineOfStatement(
 }
 
 /** Keys differ from run to run, so they are replaced by the names of their orders. */
-export function withNames({ orders }: Pick<Trace, 'orders'>, text: string): string {
-  return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => keyOf(call) === key)?.name ?? key);
+export function withOrderNames({ orders }: Pick<Trace, 'orders'>, text: string): string {
+  return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => providerKeyOf(call) === key)?.name ?? key);
 }
 
 /** Returns the step list as a `Timeline`, which is the data of a sequence diagram. `codeFrame` has the lines of code around the violation. */
@@ -126,7 +126,7 @@ export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, c
       seq,
       at: seq,
       party: columns.indexOf(from),
-      text: withNames({ orders }, text),
+      text: withOrderNames({ orders }, text),
       ...(to === null ? { isOfAll: true } : { with: columns.indexOf(to) }),
       ...(called && { call: calls.indexOf(called) }),
       ...(source && { source }),

@@ -14,12 +14,12 @@
 import type { Value } from '../../harness/stores/values.ts';
 import { isDefinite } from './calls.ts';
 import type { CallRecord, Order } from './facts.ts';
-import type { TestNames } from './names.ts';
-import { type Contents, isWrite, type StatementRecord } from './statements.ts';
+import type { NamesOfOrders } from './names.ts';
+import { isWrite, type StatementContents, type StatementRecord } from './statements.ts';
 
 export interface OwnedStatement {
   readonly statement: StatementRecord;
-  readonly contents: Contents;
+  readonly contents: StatementContents;
   readonly orders: readonly Order[];
   /** Which kind of name has led to `orders`. */
   readonly namedBy: 'key' | 'account' | undefined;
@@ -38,13 +38,13 @@ export const wasOpenAt = (
   time: number,
 ): boolean => beganAt <= time && time <= endedAt;
 
-const valuesOf = ({ pieces, firstRow }: Contents): readonly Value[] => [
+const valuesOf = ({ pieces, firstRow }: StatementContents): readonly Value[] => [
   ...pieces.flatMap((piece) => (typeof piece === 'string' ? [] : [piece.value])),
   ...firstRow.map(({ value }) => value),
 ];
 
 /** Returns the statements of one transaction, each with the orders that it belongs to. */
-function withOrders(transaction: readonly StatementRecord[], names: TestNames): readonly Named[] {
+function withOrders(transaction: readonly StatementRecord[], names: NamesOfOrders): readonly Named[] {
   const read = transaction.map((statement) => {
     const contents = statement.contents();
     const values = valuesOf(contents);
@@ -105,10 +105,10 @@ function senderOf(
 }
 
 /** Returns the statements with their orders and calls, in the order of their arrival. */
-export function withOwners(
+export function withOrdersAndCalls(
   statements: readonly StatementRecord[],
   calls: readonly CallRecord[],
-  names: TestNames,
+  names: NamesOfOrders,
 ): readonly OwnedStatement[] {
   const transactions = [...Map.groupBy(statements, ({ transaction }) => transaction).values()].map((transaction) =>
     withOrders(transaction, names),

@@ -17,7 +17,7 @@ export interface ProviderEntry {
   readonly reverses?: ProviderEntry;
 }
 
-export interface Books {
+export interface SimulatedProvider {
   readonly entries: readonly ProviderEntry[];
   readonly hasHolds: boolean;
   /** The fields of an act that an entry has under the same name. */

@@ -7,9 +7,9 @@
  */
 import type { SourceLine } from '../../../properties/results/timeline.ts';
 import { placeOf } from '../../../properties/results/timeline-steps.ts';
-import { nameOf } from './calls.ts';
-import { TestNames } from './names.ts';
-import { withOwners } from './owners.ts';
+import { hookNameOfCall } from './calls.ts';
+import { NamesOfOrders } from './names.ts';
+import { withOrdersAndCalls } from './owners.ts';
 import { hasFailed, type StatementRecord } from './statements.ts';
 import { isStatement, type ReportStep, type StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
@@ -24,7 +24,7 @@ interface Sent {
   readonly frames: readonly SourceLine[] | undefined;
 }
 
-export interface Repeat extends Pick<Trace, 'events' | 'statements' | 'calls' | 'orders'> {
+export interface TracedRepeat extends Pick<Trace, 'events' | 'statements' | 'calls' | 'orders'> {
   readonly hasFailedToo: boolean;
 }
 
@@ -35,13 +35,22 @@ const USES_OF_HELPER = 3;
  * Describes each statement and request of a trace. A *shape* is the text without its values, such as `POST /charges/?`. `frames` is the stack of the user's
  * code. A transaction `isSingle` if it has no BEGIN, and a statement of the kind `other` is a setting or a savepoint.
  */
-function sentIn(trace: Omit<Repeat, 'hasFailedToo'>): ReadonlyMap<StatementRecord | TraceEvent, Sent> {
+function sentIn(trace: Omit<TracedRepeat, 'hasFailedToo'>): ReadonlyMap<StatementRecord | TraceEvent, Sent> {
   const sent = new Map<StatementRecord | TraceEvent, Sent>();
   const lastShapes = new Map<object, string>();
-  for (const { statement, called } of withOwners(trace.statements, trace.calls, new TestNames(trace.orders))) {
+  for (const { statement, called } of withOrdersAndCalls(
+    trace.statements,
+    trace.calls,
+    new NamesOfOrders(trace.orders),
+  )) {
     const { shape, frames, transaction, kind } = statement;
     const series = transaction.isSingle ? (called ?? transaction) : transaction;
-    sent.set(statement, { hook: called && nameOf(called), shape, frames, shapeBefore: lastShapes.get(series) ?? '' });
+    sent.set(statement, {
+      hook: called && hookNameOfCall(called),
+      shape,
+      frames,
+      shapeBefore: lastShapes.get(series) ?? '',
+    });
     if (kind !== 'other') lastShapes.set(series, shape);
   }
   const lastRoutes = new Map<object, string>();
@@ -50,7 +59,7 @@ function sentIn(trace: Omit<Repeat, 'hasFailedToo'>): ReadonlyMap<StatementRecor
     const { called, frames } = event;
     const shape = event.route.replace(/[\w.-]*\d[\w.-]*/g, '?');
     const shapeBefore = event.times > 1 ? undefined : (lastRoutes.get(called) ?? '');
-    sent.set(event, { hook: nameOf(called), shape, shapeBefore, frames: event.times > 1 ? undefined : frames });
+    sent.set(event, { hook: hookNameOfCall(called), shape, shapeBefore, frames: event.times > 1 ? undefined : frames });
     lastRoutes.set(called, shape);
   }
   return sent;
@@ -81,7 +90,11 @@ function commonLine(stacks: readonly (readonly SourceLine[])[], choose: ReturnTy
 }
 
 /** Returns the line of code for each step of the failed `trace` that has one. `repeat` is the traced run. */
-export function tracedSourcesOf(stepList: StepList, trace: Trace, repeat: Repeat): ReadonlyMap<ReportStep, SourceLine> {
+export function tracedSourcesOf(
+  stepList: StepList,
+  trace: Trace,
+  repeat: TracedRepeat,
+): ReadonlyMap<ReportStep, SourceLine> {
   const samples = [...sentIn(repeat).values()].filter(({ frames }) => frames !== undefined);
   const [byShape, choose] = [Map.groupBy(samples, ({ shape }) => shape), lineChooser(samples)];
   function lineOf({ hook, shape, shapeBefore, frames }: Sent): SourceLine | undefined {

@@ -11,9 +11,9 @@
  * A *name* is a key or an account that occurs in a statement (`names.ts`), and `namedBy` says which of the two has led to its orders. A *shape* is a
  * statement without its values. An *opaque* statement goes to a store that does not speak SQL.
  */
-import type { TestNames } from './names.ts';
-import { type OwnedStatement, withOwners } from './owners.ts';
-import { hasChangedRows, hasCommitted, momentOf, type StatementRecord, type Transaction } from './statements.ts';
+import type { NamesOfOrders } from './names.ts';
+import { type OwnedStatement, withOrdersAndCalls } from './owners.ts';
+import { hasChangedRows, hasCommitted, type StatementRecord, type Transaction, timeAmongSteps } from './statements.ts';
 import { orderOfEvent, type Trace } from './trace.ts';
 
 export interface StatementStep {
@@ -41,10 +41,10 @@ const isIrrelevantSetting = ({ statement }: OwnedStatement): boolean =>
 const isBoundary = ({ statement: { kind } }: OwnedStatement): boolean =>
   kind === 'begin' || kind === 'commit' || kind === 'rollback';
 
-function transactionsOf(trace: Trace, names: TestNames): readonly (readonly OwnedStatement[])[] {
+function transactionsOf(trace: Trace, names: NamesOfOrders): readonly (readonly OwnedStatement[])[] {
   const { statements, calls, events, endedAt } = trace;
   const orders = new Set(events.map(orderOfEvent));
-  const all = withOwners(statements, calls, names).filter((each) => !isIrrelevantSetting(each));
+  const all = withOrdersAndCalls(statements, calls, names).filter((each) => !isIrrelevantSetting(each));
   const shapesOfPolls = new Set(
     all.flatMap(({ statement, namedBy, isDuringCall }) => (namedBy || isDuringCall ? [] : statement.shape)),
   );
@@ -77,7 +77,7 @@ function stepsOfTransaction(transaction: readonly OwnedStatement[]): readonly St
   const isPlainBegin = first?.statement.kind === 'begin' && !wasInterrupted(first.statement) && transaction.length > 1;
   return transaction.slice(isPlainBegin ? 1 : 0).map((owned, index) => ({
     type: 'statement',
-    at: momentOf(owned.statement),
+    at: timeAmongSteps(owned.statement),
     owned,
     begin: isPlainBegin && index === 0 ? first : undefined,
     isLasting: isCommitted && hasChangedRows(owned.statement),
@@ -95,7 +95,7 @@ function withoutOlderRepeats(transactions: readonly (readonly OwnedStatement[])[
 }
 
 /** Returns the steps in no particular order. */
-export const statementStepsOf = (trace: Trace, names: TestNames): readonly StatementStep[] =>
+export const statementStepsOf = (trace: Trace, names: NamesOfOrders): readonly StatementStep[] =>
   withoutOlderRepeats(transactionsOf(trace, names)).flatMap(stepsOfTransaction);
 
 /** Returns the earlier step with the COMMIT of the later one, or undefined if the two must stay apart. */

@@ -5,9 +5,9 @@
  */
 import type { Column } from '../../harness/stores/values.ts';
 import type { HookFault } from './fault.ts';
-import type { TestNames } from './names.ts';
+import type { NamesOfOrders } from './names.ts';
 import type { OwnedStatement } from './owners.ts';
-import { hasCommitted, isWrite, type Piece } from './statements.ts';
+import { hasCommitted, isWrite, type StatementPiece } from './statements.ts';
 
 /** Without `verbose`, a longer statement loses its middle, and a row shows only its first columns. */
 const LONGEST_STATEMENT = 220;
@@ -35,8 +35,8 @@ const MEANINGS_OF_ERRORS: Readonly<Record<string, string>> = {
   'error 1213': 'deadlock',
 };
 
-export interface Style {
-  readonly names: TestNames;
+export interface StatementStyle {
+  readonly names: NamesOfOrders;
   /** The statement is not shortened, and shows all its values. */
   readonly isVerbose: boolean;
 }
@@ -56,19 +56,19 @@ function shortened(code: string): string {
 }
 
 /** Returns the text of a statement. Each piece is code or a value, and `names.shown` hides the values that may be secret. */
-export function codeOf(pieces: readonly Piece[], { names, isVerbose }: Style): string {
+export function statementTextOf(pieces: readonly StatementPiece[], { names, isVerbose }: StatementStyle): string {
   const values = pieces.flatMap((piece) => (typeof piece === 'string' ? [] : names.shown(piece.value, isVerbose)));
   const withHoles = pieces.map((piece) => (typeof piece === 'string' ? piece.replaceAll(HOLE, ' ') : HOLE)).join('');
   const code = withHoles.replace(/\s+/g, ' ').replace(/^ |[ ;]+$/g, '');
   const text = (isVerbose ? code : shortened(code)).replaceAll(HOLE, () => values.shift() ?? '?');
   if (text.length <= (isVerbose ? 20 : 1) * LONGEST_STATEMENT) return text;
   return isVerbose
-    ? codeOf(pieces, { names, isVerbose: false })
+    ? statementTextOf(pieces, { names, isVerbose: false })
     : `${text.slice(0, LONGEST_STATEMENT / 2)} … ${text.slice(-LONGEST_STATEMENT / 2)}`;
 }
 
 /** A row leaves out the columns that would show nothing. An ORM may put its alias of the table before each name, as in `Account_free`. */
-function rowText(row: readonly Column[], { names, isVerbose }: Style): string {
+function rowText(row: readonly Column[], { names, isVerbose }: StatementStyle): string {
   const prefix = /^\w+?_/.exec(row[0]?.name ?? '')?.[0] ?? '';
   /** The rest of `anon_1` would be no name. */
   const hasPrefix =
@@ -86,7 +86,7 @@ function rowText(row: readonly Column[], { names, isVerbose }: Style): string {
 const rows = (count: number): string => (count === 0 ? 'no row' : `${count} ${count === 1 ? 'row' : 'rows'}`);
 
 /** Describes the response of the store, with the first row that it has returned. The statement `isOpaque` if its store does not speak SQL. */
-function responseText({ statement, contents: { firstRow } }: OwnedStatement, style: Style): string {
+function responseText({ statement, contents: { firstRow } }: OwnedStatement, style: StatementStyle): string {
   const { response, kind } = statement;
   if (response === undefined) return statement.isOpaque ? '' : 'no response yet';
   const meaning = MEANINGS_OF_ERRORS[response.text];
@@ -107,7 +107,7 @@ function faultText({ effect, reply }: HookFault): string {
 }
 
 /** Returns an empty string if the result says nothing, as that of a BEGIN. */
-export function resultOf(owned: OwnedStatement, style: Style): string {
+export function resultTextOf(owned: OwnedStatement, style: StatementStyle): string {
   const { fault } = owned.statement;
   if (fault === undefined) return responseText(owned, style);
   if (fault.effect !== 'now') return faultText(fault);

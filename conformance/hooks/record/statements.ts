@@ -19,10 +19,10 @@ export interface Transaction {
 }
 
 /** A piece of a statement's code, or one of its values, which may be secret. */
-export type Piece = string | { readonly value: Value };
+export type StatementPiece = string | { readonly value: Value };
 
-export interface Contents {
-  readonly pieces: readonly Piece[];
+export interface StatementContents {
+  readonly pieces: readonly StatementPiece[];
   readonly firstRow: readonly Column[];
   /** The text as the program has sent it, with its comments. Only SQL has it. */
   readonly text?: string;
@@ -37,7 +37,7 @@ export interface StatementRecord {
   /** The store does not speak SQL, so the harness does not know what the statement has changed. */
   readonly isOpaque?: true;
   /** Decodes the statement, which only the report of a failure needs. */
-  readonly contents: () => Contents;
+  readonly contents: () => StatementContents;
   /** When it has arrived at the relay, when the relay has let it go on, and when the store has responded. */
   readonly beganAt: number;
   readonly sentAt?: number;
@@ -69,7 +69,7 @@ export const hasCommitted = (statement: StatementRecord): boolean =>
  * The moment at which a statement stands among the steps. A statement that has waited for a lock takes effect only when it ends. The end of
  * a transaction frees its locks before it has a response.
  */
-export function momentOf({ kind, beganAt, sentAt = beganAt, endedAt = sentAt }: StatementRecord): number {
+export function timeAmongSteps({ kind, beganAt, sentAt = beganAt, endedAt = sentAt }: StatementRecord): number {
   return kind === 'commit' || kind === 'rollback' ? sentAt : endedAt;
 }
 

@@ -11,19 +11,19 @@
  */
 import { tablesOf } from '../../harness/stores/statements.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
-import { isProbe } from './calls.ts';
+import { isPostOfReleasedKey } from './calls.ts';
 import type { HookCounterexample } from './counterexample.ts';
 import type { CallRecord } from './facts.ts';
-import { TestNames } from './names.ts';
+import { NamesOfOrders } from './names.ts';
 import { joinedWithCommit, type StatementStep, statementStepsOf, wasInterrupted } from './statement-steps.ts';
 import { hasFailed, isWrite } from './statements.ts';
 import { orderOfEvent, type Trace, type TraceEvent } from './trace.ts';
-import type { Code } from './violation.ts';
+import type { ViolationCode } from './violation.ts';
 
 export type ReportStep = TraceEvent | StatementStep;
 
 export interface StepList {
-  readonly names: TestNames;
+  readonly names: NamesOfOrders;
   readonly steps: readonly ReportStep[];
   /** `shown` and `marked` hold indexes into `steps`. */
   readonly shown: readonly number[];
@@ -34,7 +34,7 @@ export interface StepList {
 const MAX_STATEMENTS_SHOWN = 18;
 
 /** The violations that a change of the books completes. */
-const OF_BOOKS: readonly Code[] = [
+const OF_BOOKS: readonly ViolationCode[] = [
   'hooks/wrong-balance',
   'hooks/twice',
   'hooks/other-act',
@@ -54,7 +54,7 @@ export function callOfStep(step: ReportStep): CallRecord | undefined {
 }
 
 /** Merges the events and the statements by time. A COMMIT joins the step just before it, if that is of the same transaction. */
-function stepsOf(trace: Trace, names: TestNames): readonly ReportStep[] {
+function stepsOf(trace: Trace, names: NamesOfOrders): readonly ReportStep[] {
   const steps: ReportStep[] = [];
   for (const step of [...trace.events, ...statementStepsOf(trace, names)].sort((one, other) => one.at - other.at)) {
     const last = steps.at(-1);
@@ -67,7 +67,7 @@ function stepsOf(trace: Trace, names: TestNames): readonly ReportStep[] {
 
 /** Returns the step list of a trace without a violation, which marks nothing. */
 export function plainStepListOf(trace: Trace): StepList {
-  const names = new TestNames(trace.orders);
+  const names = new NamesOfOrders(trace.orders);
   return { names, steps: stepsOf(trace, names), shown: [], marked: undefined };
 }
 
@@ -117,7 +117,10 @@ function stepThatHasChangedBooks(steps: readonly ReportStep[], found: HookCounte
     const called = callOfStep(step);
     const mayHaveDoneIt = violation.code !== 'hooks/hold-ends-early' || mayHaveEndedHold(step);
     return (
-      step.at > trace.wasRightAt && mayConcernAccount(step, found) && !(called && isProbe(called)) && mayHaveDoneIt
+      step.at > trace.wasRightAt &&
+      mayConcernAccount(step, found) &&
+      !(called && isPostOfReleasedKey(called)) &&
+      mayHaveDoneIt
     );
   });
   const statements = suspects.filter(isStatement);

@@ -9,7 +9,7 @@
  */
 
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
-import type { CallRecord, CompletedCall, Fact, Order, Origin } from './facts.ts';
+import type { CallRecord, CompletedCall, Fact, Order, RequestOrigin } from './facts.ts';
 import type { CaseState } from './fold.ts';
 import type { CaseHistory } from './history.ts';
 import type { StatementRecord } from './statements.ts';
@@ -28,7 +28,7 @@ type Event = Readonly<
       text: string;
       hasFault: boolean;
       times: number;
-    } & Origin)
+    } & RequestOrigin)
   /** Something that the case has done. A kill has the kind `crash`. */
   | {
       type: 'note';

@@ -10,16 +10,16 @@ import type { Circumstances } from '../../../properties/results/reasons/hooks.ts
 import type { Reason, ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Thrown, thrownText } from '../../io/thrown.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
-import { nameOf } from './calls.ts';
+import { hookNameOfCall } from './calls.ts';
 import type { CallRecord, Order } from './facts.ts';
 
 /** The kinds of bugs. `properties/results/reasons/hooks.ts` lists and explains them. */
-export type Code = Extract<ReasonCode, `hooks/${string}`>;
+export type ViolationCode = Extract<ReasonCode, `hooks/${string}`>;
 
 export interface HookViolation {
   /** The hook that the vendor should repair. */
   readonly hook: keyof Hooks;
-  readonly code: Code;
+  readonly code: ViolationCode;
   /** What was seen and what was expected, with the values, as the report prints it. */
   readonly saw: string;
   /** The words with which the message of a wrong balance begins, such as "After a restart". */
@@ -37,10 +37,10 @@ export interface HookViolation {
 }
 
 /** The hook to blame, and the code to report, if the calls that follow show any violation. */
-export type Suspect = Pick<HookViolation, 'hook' | 'code' | 'overflowsTimer'>;
+export type SuspectedBug = Pick<HookViolation, 'hook' | 'code' | 'overflowsTimer'>;
 
 /** The id of the rule that a report names for each hook. */
-export const RULE_OF = {
+export const RULE_OF_HOOK = {
   reserve: 'HOOK-RESERVE',
   post: 'HOOK-POST',
   release: 'HOOK-RELEASE',
@@ -48,7 +48,7 @@ export const RULE_OF = {
   reverse: 'HOOK-REVERSE',
 } as const satisfies Record<keyof Hooks, string>;
 
-export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[keyof Hooks], string>> = {
+export const HOOK_RULES: Readonly<Record<(typeof RULE_OF_HOOK)[keyof Hooks], string>> = {
   'HOOK-RESERVE': 'reserve makes one hold for a key, of its act and for as long as asked, and says only what is so.',
   'HOOK-POST': 'post makes one effect for a key, of its act and out of its hold, and says only what is so.',
   'HOOK-RELEASE':
@@ -58,7 +58,7 @@ export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[keyof Hooks], string>>
 };
 
 /** Returns the call as a report names it, such as `post(key-1)`. */
-export const callText = (called: CallRecord): string => `${nameOf(called)}(${called.order.name})`;
+export const callText = (called: CallRecord): string => `${hookNameOfCall(called)}(${called.order.name})`;
 
 /**
  * True if the call has not done its work at all, as opposed to doing something wrong. A request that the relay has damaged looks like that
@@ -75,7 +75,7 @@ export const isFailureOfCall = ({ code }: HookViolation): boolean =>
 export function withBlame(
   violation: HookViolation,
   order: Order | undefined,
-  suspect: Suspect | undefined,
+  suspect: SuspectedBug | undefined,
 ): HookViolation {
   const hook = order?.parent !== undefined && violation.hook === 'post' ? 'reverse' : violation.hook;
   if (suspect === undefined || violation.code === 'hooks/other-act') return { ...violation, hook };

@@ -8,7 +8,7 @@
  */
 import type { Injector } from '../../harness/search/injector.ts';
 import { clockOrWhyNot } from '../cases/time.ts';
-import { almostExpire } from '../cases/time-skips.ts';
+import { skipNearExpiry } from '../cases/time-skips.ts';
 import type { Order } from '../record/facts.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -47,6 +47,6 @@ export async function prepareWait(trial: HooksTrial, injector: Injector<string>)
     const dueFault = injector.at(`${order.name} ${PLACE}`, [WAIT.fault]);
     if (dueFault === undefined) return;
     hasWaited = true;
-    await almostExpire(trial, clock, order, beforeFirstHold);
+    await skipNearExpiry(trial, clock, order, beforeFirstHold);
   };
 }

@@ -10,7 +10,7 @@
 import type { Injector } from '../../harness/search/injector.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';
 import { endOtherOrders, interrupt, type PausePlace } from '../interruptions/interrupt.ts';
-import { applicable, canHappenAt, type Interruption, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
+import { applicableRows, canHappenAt, type Interruption, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
 import type { CallToMake } from '../record/facts.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -35,7 +35,7 @@ export function statementFaultOf(
 ): StatementFault | undefined {
   const [store] = trial.driver.fixture.stores;
   if (store === undefined) return undefined;
-  const possibleRows = applicable(SCHEDULED_IN_STORES, trial, hook).filter((row) => canHappenAt(row, store));
+  const possibleRows = applicableRows(SCHEDULED_IN_STORES, trial, hook).filter((row) => canHappenAt(row, store));
   const placesOfCall = new RegExp(`^(${order.name} statement (\\d+) of ${hook})#1$`);
   for (const step of injector.stepsAt(placesOfCall)) {
     const row = possibleRows.find(({ name }) => name === step.fault);

@@ -16,7 +16,7 @@ function refusalBy(rules: readonly Rule[]): Parsed<never> | undefined {
 }
 
 /** A test may add options to an effects file, but may not say again what the file says. */
-export function refusalOfRepeats(file: Description, options: TargetExtras): Parsed<never> | undefined {
+export function refusalOfRepeatedOptions(file: Description, options: TargetExtras): Parsed<never> | undefined {
   const hasMock = Boolean(file.hooks.environment?.providers?.length);
   const repeats = (option: keyof TargetExtras, title: string, isInFile: boolean): Rule => [
     isInFile && options[option] !== undefined,

@@ -12,19 +12,26 @@
  * | `always`                                            | `slowInvariants`   |
  */
 import type { Effort } from '../../../properties/results/effort.ts';
-import { allowed, databasesOf, isCreating, needsId, routeOf, type Spec } from '../../harness/effects-file/spec.ts';
+import {
+  databasesOf,
+  faultsNotExcluded,
+  isCreating,
+  needsId,
+  routeOf,
+  type Spec,
+} from '../../harness/effects-file/spec.ts';
 import { demandForStore } from '../../harness/hooks-options.ts';
 import { mayHaveProviderFault } from '../../harness/mocks/provider-faults.ts';
 import { secretsOf } from '../../harness/mocks/webhooks.ts';
-import { type HooksSource, withFile } from '../../kit/hooks/source.ts';
-import { boundText } from '../file/binding-text.ts';
+import { type HooksSource, withEffectsFile } from '../../kit/hooks/source.ts';
+import { describeBoundRoute } from '../file/binding-text.ts';
 import { ignoredFields } from '../file/fields.ts';
 import { environmentOf, type HooksFile, hooksOfFile } from '../file/file.ts';
 import { defaultProviderFaultsOf, Mocks } from '../provider/mocks.ts';
 import { TestProvider } from '../provider/test-provider.ts';
 import type { ServiceDescription } from '../provider/vendor-service.ts';
 import { Webhooks } from '../provider/webhooks.ts';
-import type { Records } from '../record/count.ts';
+import type { RecordsKind } from '../record/count.ts';
 import type { StoreDescription } from '../stores/store.ts';
 import { type Description, type Simulation, variablesOfStore } from './description.ts';
 import type { ListQuery } from './queries.ts';
@@ -33,7 +40,7 @@ import type { SetupAdvice } from './setup.ts';
 /** `named` has the parts of the target's name, such as `post-only:` and the path of the file. */
 export function describedByFile(named: HooksSource, file: HooksFile): Description {
   const { spec } = file;
-  const hooks = { ...withFile(named, hooksOfFile(file)), setup: spec.setup, sampleAct: file.sample };
+  const hooks = { ...withEffectsFile(named, hooksOfFile(file)), setup: spec.setup, sampleAct: file.sample };
   return {
     hooks,
     replicas: writtenReplicas(spec, spec.ownServices[0].name),
@@ -97,7 +104,7 @@ function listIn({ spec, own, binding }: HooksFile): ListQuery | undefined {
  * Returns what shows the holds and effects, where `answers` means only the responses. Hooks whose file names neither a provider nor a `list` may call the test
  * provider, which only a first order can tell.
  */
-function recordsOf({ spec, own, provided }: HooksFile): Records | undefined {
+function recordsOf({ spec, own, provided }: HooksFile): RecordsKind | undefined {
   if (provided !== undefined) return 'mock';
   if (own !== undefined) return 'list';
   return spec.services.length > 0 ? 'answers' : undefined;
@@ -108,7 +115,7 @@ function simulationOf(file: HooksFile): Simulation {
   return {
     records: recordsOf(file),
     webhookSecrets: () => secretsOf(spec),
-    allowsFault: (name) => allowed([name], spec, provided).length > 0,
+    allowsFault: (name) => faultsNotExcluded([name], spec, provided).length > 0,
     providerHas: (fault) =>
       provided !== undefined &&
       spec.services.some((each) => mayHaveProviderFault(each, fault) || defaultProviderFaultsOf(each).includes(fault)),
@@ -124,7 +131,7 @@ function adviceFor(file: HooksFile): Partial<SetupAdvice> {
   const ignored = ignoredFields(file).join(', ');
   const hasWebhooks = spec.services.some(({ webhook }) => webhook !== undefined);
   return {
-    bindings: binding?.routes.map((route) => [route.verb, boundText(route, binding)] as const) ?? [],
+    bindings: binding?.routes.map((route) => [route.verb, describeBoundRoute(route, binding)] as const) ?? [],
     ignoredSettings: [
       ...(ignored === '' ? [] : [`what the file says at ${ignored}: only \`finality test effects\` obeys that`]),
       ...(hasWebhooks ? ['webhooks that come late, twice or out of order: `finality test effects` tries those'] : []),

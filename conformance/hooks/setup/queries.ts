@@ -14,21 +14,27 @@
 import { excerpt } from '../../../model/excerpt.ts';
 import { itemsOfOrder } from '../../harness/effects-file/items.ts';
 import type { RouteSpec, Spec } from '../../harness/effects-file/spec.ts';
-import { isNothing, oneLine } from '../../harness/events/records.ts';
+import { isEmptyResult, oneLine } from '../../harness/events/records.ts';
 import type { Ledger, LedgerBalance } from '../../harness/hooks-options.ts';
 import { timeoutSignal, within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { filledCommand } from '../../io/launch/filled-command.ts';
 import { type Launch, MAX_OUTPUT, Process } from '../../io/launch/process.ts';
-import { stateIn } from '../../io/listing.ts';
+import { stateOfListedItem } from '../../io/listing.ts';
 import { Disk } from '../../io/power/disk.ts';
-import { asText, filled, jsonIn, PLACEHOLDER, type Values } from '../../io/values.ts';
+import {
+  asText,
+  PLACEHOLDER,
+  type PlaceholderLookup,
+  parseUntrustedJson,
+  withPlaceholdersFilled,
+} from '../../io/values.ts';
 import type { Binding } from '../../kit/hooks/binding.ts';
 import type { Connection } from '../../kit/hooks/open.ts';
-import { Routes } from '../../kit/hooks/routes.ts';
+import { RoutesClient } from '../../kit/hooks/routes.ts';
 import type { HookCall } from '../../kit/sink/hooks.ts';
-import { keyOf } from '../../kit/sink/provider-key.ts';
-import type { Count } from '../record/count.ts';
+import { providerKeyOf } from '../../kit/sink/provider-key.ts';
+import type { HoldsAndEffects } from '../record/count.ts';
 import type { StoreOfHooks } from '../stores/store.ts';
 
 /** A command (`run`), or a statement (`sql`) for the store that `at` names. By default, that is the first SQL database. */
@@ -53,10 +59,10 @@ export interface QuerySite {
 }
 
 /** Counts the holds and effects that exist for the key of a call. */
-export type Listing = (call: HookCall) => Promise<Count>;
+export type Listing = (call: HookCall) => Promise<HoldsAndEffects>;
 
 /** Checks invariants. Resolves with what the first broken one has found, or with undefined if all hold. */
-export type Audit = () => Promise<string | undefined>;
+export type BooksCheck = () => Promise<string | undefined>;
 
 const LIMIT_MS = 30_000;
 const LEDGER_PLACEHOLDERS = ['account', 'amount', 'currency', 'funds'];
@@ -65,7 +71,7 @@ const LEDGER_PLACEHOLDERS = ['account', 'amount', 'currency', 'funds'];
  * Runs a command, and returns what it has printed. It throws if the command fails or hangs. `isQuery` says that the command only reads. `launchOf` adds its
  * folder and its variables.
  */
-export async function outputOf(
+export async function outputOfCommand(
   command: string,
   launchOf: (command: string) => Launch,
   { isQuery = true, limitMs = LIMIT_MS } = {},
@@ -73,7 +79,7 @@ export async function outputOf(
   const launch = launchOf(command);
   /** With `isObserver`, the command's writes to files are not recorded. Only a simulated loss of power, which has a `Disk`, must know what a command writes. */
   const isObserver = Disk.at(launch.dataDir ?? '') === undefined;
-  const process = new Process({ ...launch, answers: true, isQuery, isObserver });
+  const process = new Process({ ...launch, isStdoutResponse: true, isQuery, isObserver });
   const exit = await within(process.exited, limitMs);
   await process.kill();
   const { stdout, stderr } = process.output;
@@ -86,41 +92,41 @@ export async function outputOf(
 /** Runs a query with these values in its placeholders. Returns what the command has printed, or the rows of the statement as JSON. */
 async function responseTo(
   { run = '', sql, at }: Query,
-  values: Values,
+  values: PlaceholderLookup,
   site: QuerySite,
   isQuery = true,
 ): Promise<string> {
   if (sql !== undefined) return JSON.stringify((await databaseAt(site, at)?.rows?.(sql, values)) ?? []);
-  return outputOf(filledCommand(run, PLACEHOLDER, values), site.connection.launchOf, { isQuery });
+  return outputOfCommand(filledCommand(run, PLACEHOLDER, values), site.connection.launchOf, { isQuery });
 }
 
 const databaseAt = ({ stores }: QuerySite, name?: string): StoreOfHooks | undefined =>
   name === undefined ? [...stores.values()].find(({ rows }) => rows !== undefined) : stores.get(name);
 
 /** Returns the function that runs the query of each invariant. An invariant is broken if its query returns anything. */
-export const auditBy =
-  (invariants: readonly SlowInvariant[], site: QuerySite): Audit =>
+export const auditFromQueries =
+  (invariants: readonly SlowInvariant[], site: QuerySite): BooksCheck =>
   async () => {
     await site.connection.start();
     for (const invariant of invariants) {
       const text = await responseTo(invariant, () => undefined, site);
-      const json = jsonIn(text);
+      const json = parseUntrustedJson(text);
       const found = json === undefined ? text.trim() : json;
-      if (!isNothing(found)) return `"${invariant.name}" finds: ${excerpt(oneLine(found))}`;
+      if (!isEmptyResult(found)) return `"${invariant.name}" finds: ${excerpt(oneLine(found))}`;
     }
     return undefined;
   };
 
 /** `sampleAct` has the further fields that each act needs. */
-export function ledgerBy(queries: LedgerOfQueries, sampleAct: object | undefined, site: QuerySite): Ledger {
+export function ledgerFromQueries(queries: LedgerOfQueries, sampleAct: object | undefined, site: QuerySite): Ledger {
   const { open, balance, deposit, act, ...sizes } = queries;
   const valuesOf =
-    (fields: object): Values =>
+    (fields: object): PlaceholderLookup =>
     (name) =>
       LEDGER_PLACEHOLDERS.includes(name) ? Reflect.get(fields, name) : undefined;
   /** Returns the first row of a statement, or the JSON that a command has printed. Of a JSON list it returns the first item. */
   const resultOf = async (query: Query, fields: object): Promise<unknown> => {
-    const result = jsonIn(await responseTo(query, valuesOf(fields), site, query === balance));
+    const result = parseUntrustedJson(await responseTo(query, valuesOf(fields), site, query === balance));
     return Array.isArray(result) ? result[0] : result;
   };
   return {
@@ -131,32 +137,32 @@ export function ledgerBy(queries: LedgerOfQueries, sampleAct: object | undefined
     },
     balance: (fields) => resultOf(balance, fields) as Promise<LedgerBalance>,
     ...(deposit && { deposit: (fields) => resultOf(deposit, fields) }),
-    ...(act && { act: (fields) => ({ ...sampleAct, ...Object(filled(act, valuesOf(fields))) }) }),
+    ...(act && { act: (fields) => ({ ...sampleAct, ...Object(withPlaceholdersFilled(act, valuesOf(fields))) }) }),
   };
 }
 
 const LIST_BY_ID = '"list" needs the id from a response, which may be lost: let it find the holds of {order}';
 
 /** Returns the function that counts the holds and payments of a key, by the route or the query `list` of an effects file. */
-export function listingBy({ route, binding, missesLostHolds }: ListQuery, site: QuerySite): Listing {
+export function listingFromQuery({ route, binding, missesLostHolds }: ListQuery, site: QuerySite): Listing {
   if (missesLostHolds) return () => Promise.reject(new CouldNotRun('adapter', LIST_BY_ID));
   const itemsOf = async (call: HookCall): Promise<readonly unknown[]> => {
     const baseUrl = await site.connection.start();
-    if (binding !== undefined) return new Routes(binding, baseUrl, call, timeoutSignal(LIMIT_MS)).items();
-    const values = (name: string) => (name === 'order' ? keyOf(call) : undefined);
+    if (binding !== undefined) return new RoutesClient(binding, baseUrl, call, timeoutSignal(LIMIT_MS)).items();
+    const values = (name: string) => (name === 'order' ? providerKeyOf(call) : undefined);
     const text = await responseTo(route, values, site);
-    return itemsOfOrder(route, { text, json: jsonIn(text) }, values);
+    return itemsOfOrder(route, { text, json: parseUntrustedJson(text) }, values);
   };
   return async (call) => {
     const items = await itemsOf(call).catch((error: Error) => {
       throw new CouldNotRun('target', `"list" failed: ${error.message}`);
     });
-    const count = (state: string): number => items.filter((item) => stateIn(route, item) === state).length;
+    const count = (state: string): number => items.filter((item) => stateOfListedItem(route, item) === state).length;
     return {
       held: route.held === undefined ? undefined : count('held'),
       posted: count('stands'),
       endedHolds: count('gone'),
-      items: items.filter((item) => stateIn(route, item) !== 'gone'),
+      items: items.filter((item) => stateOfListedItem(route, item) !== 'gone'),
     };
   };
 }

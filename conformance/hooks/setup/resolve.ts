@@ -21,7 +21,7 @@ import { canReserve } from '../../kit/hooks/source.ts';
 import { TestProvider } from '../provider/test-provider.ts';
 import { sourceOfService } from '../provider/vendor-service.ts';
 import { sourceOfStore } from '../stores/sources.ts';
-import { refusalOfConflicts, refusalOfRepeats } from './conflicts.ts';
+import { refusalOfConflicts, refusalOfRepeatedOptions } from './conflicts.ts';
 import type { Description, HooksProgram, Simulation } from './description.ts';
 import { canHaveLanes, ONLY_LANE } from './lanes.ts';
 import { effortOfReplicas, howToSetReplicas, replicasOf } from './replicas.ts';
@@ -37,7 +37,7 @@ export function resolveSetup(named: NamedHooks, options: TargetExtras, lane = ON
   if (!ofOptions.ok) return ofOptions;
   const given = Object.entries(ofOptions.value).filter(([, value]) => value !== undefined);
   const description: Description = { ...withoutOptions, ...Object.fromEntries(given) };
-  const sources = refusalOfRepeats(withoutOptions, options) ?? sourcesOf(description, lane);
+  const sources = refusalOfRepeatedOptions(withoutOptions, options) ?? sourcesOf(description, lane);
   if (!sources.ok) return sources;
   const setup = setupOf(description, sources.value, options, lane);
   return (

@@ -12,7 +12,7 @@
  */
 import * as z from 'zod';
 import { isObject, type Parsed, parsed, refused } from '../../../model/input.ts';
-import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { MAX_REPLICAS } from '../../harness/effects-file/system-schema.ts';
 import {
   type HooksOptions,
@@ -22,15 +22,15 @@ import {
   UNNAMED,
 } from '../../harness/hooks-options.ts';
 import { LEAST_FUNDS } from '../money/scale.ts';
-import { FORMS_OF_SERVICE } from '../provider/vendor-service.ts';
-import { FORMS_OF_STORE } from '../stores/sources.ts';
+import { HOW_TO_GIVE_SERVICE } from '../provider/vendor-service.ts';
+import { HOW_TO_GIVE_STORE } from '../stores/sources.ts';
 import type { StoreDescription } from '../stores/store.ts';
 import { type Description, variablesOfStore } from './description.ts';
 
 /** Zod has one message for each error, so a line break separates its two parts. `reason` continues the name of the field. */
 const mistake = (reason: string, remedy: string): string => `${reason}\n${remedy}`;
 const unknownField = (name: string, known: readonly string[]): string =>
-  mistake(`has no field "${name}"`, nearestText(name, known));
+  mistake(`has no field "${name}"`, nearestNameAdvice(name, known));
 
 const isFunction = (value: unknown): boolean => typeof value === 'function';
 const aFunction = <Type>(remedy: string) => z.custom<Type>(isFunction, mistake('is no function', remedy));
@@ -70,14 +70,14 @@ export const ledgerSchema = z.object({
 function refuseMisspeltFunction(ledger: unknown, context: z.RefinementCtx): unknown {
   if (!isObject(ledger)) return ledger;
   const missing = ['open', 'balance', 'deposit', 'act'].filter((name) => ledger[name] === undefined);
-  const misspelt = Object.keys(ledger).find((name) => misspeltName(name, missing) && isFunction(ledger[name]));
+  const misspelt = Object.keys(ledger).find((name) => intendedNameIfTypo(name, missing) && isFunction(ledger[name]));
   if (misspelt !== undefined) context.addIssue(unknownField(misspelt, missing));
   return ledger;
 }
 
 // biome-ignore format: each row is a field with its line in the manual
 export const serviceSchema = objectOf({
-  run: z.string(mistake('is no command', FORMS_OF_SERVICE)).regex(/\S/).describe('The command, which must listen on 127.0.0.1 at the port in `PORT`. It gets [the variables of `database`](#your-store), and inherits all other variables, so its jobs also run early on any store that those name.'),
+  run: z.string(mistake('is no command', HOW_TO_GIVE_SERVICE)).regex(/\S/).describe('The command, which must listen on 127.0.0.1 at the port in `PORT`. It gets [the variables of `database`](#your-store), and inherits all other variables, so its jobs also run early on any store that those name.'),
   kills: aSwitch.describe('The suite kills all processes of the service with SIGKILL, at its writes and between two calls, and starts the service again. It also stops the service once with SIGTERM. `false` switches that off. A service that survives no restart gets a warning by default, and fails if you write `kills: true`.'),
   replicas: replicas.describe('How many times the command runs, each time with its own `PORT`. [The default](#replicas) is that of the hooks.'),
 });
@@ -86,7 +86,7 @@ const isSetup = (value: unknown): boolean => typeof value === 'string' || isFunc
 
 // biome-ignore format: each row is a field with its line in the manual
 export const storeSchema = objectOf({
-  kind: z.enum(['postgres', 'mysql', 'redis'], mistake("is none of 'postgres', 'mysql' and 'redis'", FORMS_OF_STORE)).describe("`'postgres'`, `'mysql'` or `'redis'`. The suite starts that server once in each test process."),
+  kind: z.enum(['postgres', 'mysql', 'redis'], mistake("is none of 'postgres', 'mysql' and 'redis'", HOW_TO_GIVE_STORE)).describe("`'postgres'`, `'mysql'` or `'redis'`. The suite starts that server once in each test process."),
   setup: z.custom<StartedDatabase['setup']>(isSetup, mistake('is neither a function nor a command', 'give what makes your tables')).optional().describe('Optional. It makes your tables: a function that gets `{ databaseUrl }`, or a command that gets `DATABASE_URL`.'),
 });
 
@@ -114,8 +114,8 @@ function describeStores(
 }
 
 const storesByName = (database: HooksOptions['database']): object => Object.fromEntries(storesIn({ database }));
-const stores = z.preprocess(storesByName, z.record(z.string(), urlOr(storeSchema, FORMS_OF_STORE)));
-const service = urlOr(serviceSchema, FORMS_OF_SERVICE).transform((each) => ({ ...each, title: '`provider`' }));
+const stores = z.preprocess(storesByName, z.record(z.string(), urlOr(storeSchema, HOW_TO_GIVE_STORE)));
+const service = urlOr(serviceSchema, HOW_TO_GIVE_SERVICE).transform((each) => ({ ...each, title: '`provider`' }));
 
 // biome-ignore format: each row is a field with its line in the manual
 export const optionsSchema = z.object({

@@ -17,8 +17,8 @@ import type { Connection } from '../../kit/hooks/open.ts';
 import type { HooksSource } from '../../kit/hooks/source.ts';
 import type { ServiceSource } from '../provider/vendor-service.ts';
 import type { Webhooks } from '../provider/webhooks.ts';
-import type { Records } from '../record/count.ts';
-import type { Books } from '../record/provider-books.ts';
+import type { RecordsKind } from '../record/count.ts';
+import type { SimulatedProvider } from '../record/provider-books.ts';
 import type { StoreDescription, StoreSource } from '../stores/store.ts';
 import type { LedgerOfQueries, ListQuery, SlowInvariant } from './queries.ts';
 
@@ -85,7 +85,7 @@ export interface BackendsSetup {
   /** The URL of that service, if it runs already. The `setup` command of the hooks gets this URL as its provider. */
   readonly upstreamUrl: string | undefined;
   /** Creates the simulated provider of one fixture. `nonce` makes its ids unique to the run. */
-  createProvider(nonce: string): { readonly books: Books; readonly webhooks: Webhooks | undefined };
+  createProvider(nonce: string): { readonly books: SimulatedProvider; readonly webhooks: Webhooks | undefined };
 }
 
 export type DescribedStore = StoreSource & Pick<StoreDescription, 'setup' | 'variables'>;
@@ -93,7 +93,7 @@ export type DescribedStore = StoreSource & Pick<StoreDescription, 'setup' | 'var
 /** How the suite sees the reservations, payments and balances of the hooks. */
 export interface BooksSetup extends Pick<HooksOptions, 'always'> {
   /** What shows the holds and effects of each key. It is undefined if only a first order can tell (`trial/find-records.ts`). */
-  readonly records: Records | undefined;
+  readonly records: RecordsKind | undefined;
   readonly ledger: Ledger | LedgerOfQueries | undefined;
   readonly hasLedger: boolean;
   /** The invariants that are commands or queries. Those are too slow to follow every call. */

@@ -11,7 +11,7 @@ import type { TargetBase } from '../../harness/process/targets/target.ts';
 import type { TargetFile } from '../../harness/role.ts';
 import { withSharedState } from '../../harness/runner/named-target.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
-import { canReserve, isFile, sourceOf } from '../../kit/hooks/source.ts';
+import { canReserve, isEffectsFileTarget, parseHooksTarget } from '../../kit/hooks/source.ts';
 import { HOOKS_FILE } from '../file/file.ts';
 import type { Description } from './description.ts';
 import { describedByFile, effortOfFile } from './from-file.ts';
@@ -51,7 +51,10 @@ function targetOf(name: string, description: Description): NamedHooks {
   };
 }
 
-export function hooksNamed(name: string, description: Description = { hooks: sourceOf(name) }): Parsed<NamedHooks> {
+export function hooksNamed(
+  name: string,
+  description: Description = { hooks: parseHooksTarget(name) },
+): Parsed<NamedHooks> {
   const { hooks } = description;
   const isEmpty = /^(stdio:|module:)?\s*$/.test(hooks.where);
   if (!name.startsWith('hooks:') || isEmpty) return refused('', 'it names no hooks', FORMS);
@@ -63,7 +66,7 @@ export function hooksNamed(name: string, description: Description = { hooks: sou
 
 /** Returns the path of the effects file in a name such as `hooks:hooks.json`, with its reader. Any other name has no file. */
 export function fileOfHooks(name: string): TargetFile<NamedHooks> | undefined {
-  const named = sourceOf(name);
+  const named = parseHooksTarget(name);
   const read = (...given: Parameters<typeof HOOKS_FILE.read>): Parsed<NamedHooks> => {
     const file = HOOKS_FILE.read(...given);
     if (!file.ok) return file;
@@ -71,7 +74,7 @@ export function fileOfHooks(name: string): TargetFile<NamedHooks> | undefined {
     if (!hooks.ok) return hooks;
     return parsed({ ...hooks.value, written: file.value.spec.source.file, effort: effortOfFile(file.value) });
   };
-  return isFile(named) ? { path: named.where, kind: { ...HOOKS_FILE, read } } : undefined;
+  return isEffectsFileTarget(named) ? { path: named.where, kind: { ...HOOKS_FILE, read } } : undefined;
 }
 
 /** `value` is what a test has passed to the library in place of a name. It must be the function `createHooks`. */

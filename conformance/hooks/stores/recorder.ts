@@ -2,7 +2,7 @@
 import type { SourceLine } from '../../../properties/results/timeline.ts';
 import type { StatementRecord } from '../record/statements.ts';
 
-export interface Recorder {
+export interface StatementRecorder {
   /** Gets each statement when it arrives. */
   record(statement: StatementRecord): void;
   /** Returns the lines of the vendor's code that have sent the latest statement from this port. They are known only while a failure is rerun to trace them. */

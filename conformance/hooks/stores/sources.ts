@@ -15,7 +15,7 @@ import { onStartedRedis, onVendorsStore, redisForEachCase } from './opaque/sourc
 import { copyForEachCase, kindOfUrl, onStartedServer, onVendorsServer } from './sql/sources.ts';
 import type { StoreDescription, StoreSource } from './store.ts';
 
-export const FORMS_OF_STORE =
+export const HOW_TO_GIVE_STORE =
   "give a URL with one host and a port, such as postgres://localhost:5432/shop or redis://localhost:6379, or { kind: 'postgres', setup } to have a server started";
 const USUAL_PORTS: Readonly<Record<string, number>> = { 'redis:': 6379, 'rediss:': 6379, 'mongodb:': 27017 };
 
@@ -40,7 +40,7 @@ function serverAt(url: string, { title, kind: statedKind, ignore }: StoreDescrip
 function otherServerAt(url: string, title: string): Parsed<StoreSource> {
   const { protocol = '', hostname = '', port = '' } = URL.canParse(url) ? new URL(url) : {};
   const portNumber = Number(port) || USUAL_PORTS[protocol];
-  const remedy = `${FORMS_OF_STORE}. A file, as of SQLite, belongs in \`dataDir\``;
+  const remedy = `${HOW_TO_GIVE_STORE}. A file, as of SQLite, belongs in \`dataDir\``;
   if (hostname === '' || hostname.includes(',') || portNumber === undefined)
     return refused('', `${title} has no URL with one host and a port`, remedy);
   const withoutBracketsOfIpv6 = hostname.replace(/^\[|\]$/g, '');

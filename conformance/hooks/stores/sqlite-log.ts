@@ -4,7 +4,7 @@
  */
 import type { StatementResponse } from '../../harness/events/events.ts';
 import type { SqliteEntry } from '../../harness/source-lines/entries.ts';
-import { shapeOf } from '../../harness/stores/statements.ts';
+import { sqlShapeOf } from '../../harness/stores/statements.ts';
 import { preciseTime } from '../../io/clock.ts';
 import type { StatementRecord, Transaction } from '../record/statements.ts';
 import { contentsOf, kindOfStatement } from './sql/contents.ts';
@@ -26,7 +26,7 @@ export class SqliteLog {
   /** The statement has ended some time ago, and counts as having come now. */
   recordOf(entry: SqliteEntry): StatementRecord {
     const { text, frames, isInTransaction } = entry;
-    const [shape, now] = [shapeOf(text), preciseTime()];
+    const [shape, now] = [sqlShapeOf(text), preciseTime()];
     const kind = kindOfStatement(shape);
     const latest = this.transactions.get(entry.connection);
     /** The end of a transaction is not recorded, so none counts as left open. */

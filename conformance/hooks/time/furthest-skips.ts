@@ -8,29 +8,29 @@ import type { StoreOfHooks } from '../stores/store.ts';
 
 type StoreOnClock = Pick<StoreOfHooks, 'followers' | 'directUrl'>;
 
-export interface Lead {
+export interface ClockLead {
   readonly furthestMs: number;
   /** A later case may begin so far ahead. That is less if the hooks have stopped working on the way, as they do once a token has expired. */
   readonly usableMs: number;
 }
 
 /** The databases of one server share its clock, but each has seen only the times of its own cases. So each server has a map by URL. */
-const leads = new WeakMap<Followers, Map<string, Lead>>();
+const leads = new WeakMap<Followers, Map<string, ClockLead>>();
 
-const largestOf = (all: readonly Lead[]): Lead => ({
+const largestOf = (all: readonly ClockLead[]): ClockLead => ({
   furthestMs: Math.max(0, ...all.map(({ furthestMs }) => furthestMs)),
   usableMs: Math.max(0, ...all.map(({ usableMs }) => usableMs)),
 });
 
 /** Returns how far the clocks of these stores have been ahead in earlier cases. */
-export const leadOf = (stores: readonly StoreOnClock[]): Lead =>
+export const clockLeadOf = (stores: readonly StoreOnClock[]): ClockLead =>
   largestOf(stores.flatMap(({ followers, directUrl }) => (followers && leads.get(followers)?.get(directUrl)) ?? []));
 
 /** Records this lead for each store that has a clock, unless the store has seen a larger one. */
-export function noteLeadOf(stores: readonly StoreOnClock[], lead: Lead): void {
+export function noteClockLeadOf(stores: readonly StoreOnClock[], lead: ClockLead): void {
   for (const store of stores) {
     const { followers, directUrl } = store;
     if (followers !== undefined)
-      leads.set(followers, new Map(leads.get(followers)).set(directUrl, largestOf([leadOf([store]), lead])));
+      leads.set(followers, new Map(leads.get(followers)).set(directUrl, largestOf([clockLeadOf([store]), lead])));
   }
 }

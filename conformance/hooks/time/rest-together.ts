@@ -11,7 +11,7 @@ export type Group = Pick<Followers, 'rest' | 'runsSeen'>;
 const MOST_ROUNDS = 100;
 
 /** Resolves once no group has run since another came to rest. Returns false if a thread was still at work when `isOver` said so. */
-export async function restTogether(groups: readonly Group[], isOver: () => boolean): Promise<boolean> {
+export async function untilAllGroupsSleep(groups: readonly Group[], isOver: () => boolean): Promise<boolean> {
   /** How many groups have come to rest, beginning with the last one that has run. */
   let resting = 0;
   for (let round = 0; round < MOST_ROUNDS; round++) {

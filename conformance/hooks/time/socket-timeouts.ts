@@ -19,7 +19,7 @@ export class SocketTimeouts {
   }
 
   /** Starts a timer on the clock for the timeout of the connection from this port, if there is one. Returns the timer. */
-  mirror(port: number | undefined, clock: SkippingClock): NodeJS.Timeout | undefined {
+  startTimerOnClock(port: number | undefined, clock: SkippingClock): NodeJS.Timeout | undefined {
     const socket = [...this.sockets].find(({ localPort, destroyed }) => localPort === port && !destroyed);
     if (!socket?.timeout) return undefined;
     return clock.inside(() => setTimeout(() => socket.emit('timeout'), socket.timeout));

@@ -12,11 +12,11 @@
 import type { TestAccount } from '../money/accounts.ts';
 import {
   type Balance,
-  differenceOf,
+  describeWrongBalance,
   type ExpectedBalance,
   expectedBalance,
+  howMoneyMoved,
   mayBeUnderWay,
-  movedBy,
   openMovesOf,
 } from '../money/expected-balance.ts';
 import type { Money, Order } from '../record/facts.ts';
@@ -25,7 +25,7 @@ import type { HooksDriver } from './driver.ts';
 
 export class BalanceReader {
   /** The accounts whose money has not moved yet, and whose job could not be given all its time. A right balance takes an account out. */
-  readonly undecided = new Set<TestAccount>();
+  readonly undecidedAccounts = new Set<TestAccount>();
   private readonly driver: HooksDriver;
   /** The balance that was read last. */
   private lastBalance: Balance | undefined;
@@ -58,17 +58,17 @@ export class BalanceReader {
   /** Reads the balance. Returns undefined if it is right, and otherwise words that continue "the account". */
   async differenceIn(account: TestAccount): Promise<string | undefined> {
     const { accounts } = this.driver;
-    if (accounts === undefined || accounts.hasForeignAct) return undefined;
+    if (accounts === undefined || accounts.hasActNotFromLedger) return undefined;
     const expected = this.expectedBalanceOf(account);
     this.lastBalance = await accounts.balanceOf(account);
-    const difference = differenceOf(this.lastBalance, expected);
+    const difference = describeWrongBalance(this.lastBalance, expected);
     if (difference === undefined) this.noteBooked(account);
     return difference;
   }
 
   /** Records that the ledger has shown the right balance for each order of the account. */
   private noteBooked(account: TestAccount): void {
-    this.undecided.delete(account);
+    this.undecidedAccounts.delete(account);
     for (const order of account.orders.keys()) this.driver.history.add({ type: 'balance right', order });
   }
 
@@ -76,7 +76,7 @@ export class BalanceReader {
    * Reads the balance, and returns whether it is wrong only by money that has not moved yet. An *open move* is money that a hook has promised to move, and that
    * the ledger has not shown yet.
    */
-  async isUnderWay(account: TestAccount): Promise<boolean> {
+  async isMoneyUnderWay(account: TestAccount): Promise<boolean> {
     if ((await this.differenceIn(account)) === undefined) return false;
     const moves = [...account.orders].flatMap(([order, amount]) =>
       openMovesOf(order).map((hook) => ({ hook, amount })),
@@ -99,7 +99,7 @@ export class BalanceReader {
     if (!isOverdrawn && !isCausedByCalls) return undefined;
     const wasRefused = order.money.state === 'none';
     const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
-    return movedBy(hook, amount, this.lastBalance ?? expected, expected);
+    return howMoneyMoved(hook, amount, this.lastBalance ?? expected, expected);
   }
 
   /**
@@ -108,8 +108,8 @@ export class BalanceReader {
    */
   async showsPayment(order: Order): Promise<boolean> {
     const { accounts } = this.driver;
-    const charge = accounts?.of(order);
-    if (accounts === undefined || charge === undefined || accounts.hasForeignAct) return false;
+    const charge = accounts?.chargeOfOrder(order);
+    if (accounts === undefined || charge === undefined || accounts.hasActNotFromLedger) return false;
     const isUnansweredPost = order.phase === 'posting' && order.money.uncertainCall === 'post';
     const others = [...charge.account.orders.keys()].filter((each) => each !== order);
     if (!isUnansweredPost || order.parent !== undefined || !this.isCertain(others)) return false;
@@ -120,14 +120,15 @@ export class BalanceReader {
   /** Returns whether the ledger has the balance from before the post of this order, although that post was done. */
   async lacksPayment(order: Order): Promise<boolean> {
     const { accounts } = this.driver;
-    const account = accounts?.of(order)?.account;
-    if (accounts === undefined || account === undefined || accounts.hasForeignAct) return false;
+    const account = accounts?.chargeOfOrder(order)?.account;
+    if (accounts === undefined || account === undefined || accounts.hasActNotFromLedger) return false;
     if (order.money.state !== 'paid' || !this.isCertain(account.orders.keys())) return false;
     const wasHeld = this.driver.fixture.canReserve && order.parent === undefined;
     const before = this.expectedBalanceOf(account, { order, state: wasHeld ? 'held' : 'none' });
     const found = await accounts.balanceOf(account);
     return (
-      differenceOf(found, before) === undefined && differenceOf(found, this.expectedBalanceOf(account)) !== undefined
+      describeWrongBalance(found, before) === undefined &&
+      describeWrongBalance(found, this.expectedBalanceOf(account)) !== undefined
     );
   }
 }

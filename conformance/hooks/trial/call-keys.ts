@@ -14,7 +14,7 @@ import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
  *
  * If the real kit has made the call, the call has its key already, and stays as it is.
  */
-export function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
+export function withKeysOfKit(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
   const { idempotencyKey, reservationId: key, handleId } = call;
   if (idempotencyKey !== '') return call;
   if (!canReserve || call.parent !== undefined) return { ...call, idempotencyKey: key, reservationId: '' };

@@ -1,6 +1,6 @@
 /** Writes calls and responses to the log of messages that a failed case keeps. A URL of the vendor's service may have a secret in it. */
 import type { Transcript } from '../../harness/process/transcript.ts';
-import { formOf, type HookResponse } from '../../kit/hooks/wire.ts';
+import { formOfHookCall, type HookResponse } from '../../kit/hooks/wire.ts';
 import type { HookCall, Hooks } from '../../kit/sink/hooks.ts';
 
 /** Returns the text without its secrets. */
@@ -25,7 +25,7 @@ export function logCall(transcript: Transcript | undefined, hook: keyof Hooks, c
     hook,
     /** Most calls are never shown, so the fields are only worked out on demand. */
     get fields() {
-      return Object.fromEntries(new URLSearchParams(formOf(shown)));
+      return Object.fromEntries(new URLSearchParams(formOfHookCall(shown)));
     },
   });
 }

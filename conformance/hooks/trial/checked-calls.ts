@@ -12,8 +12,8 @@
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
-import { isDefinite, nameOf } from '../record/calls.ts';
-import type { Count } from '../record/count.ts';
+import { hookNameOfCall, isDefinite } from '../record/calls.ts';
+import type { HoldsAndEffects } from '../record/count.ts';
 import type { CompletedCall, Order } from '../record/facts.ts';
 import type { FaultPlan } from '../record/fault.ts';
 import {
@@ -26,7 +26,7 @@ import {
 } from '../record/judge.ts';
 import { judgeChanges } from '../record/judge-changes.ts';
 import { MAX_TRYING_MS, RETRY_DELAYS_MS } from '../record/retries.ts';
-import { type HookViolation, RULE_OF } from '../record/violation.ts';
+import { type HookViolation, RULE_OF_HOOK } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
 import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
 import type { MoneyComparison } from './money-comparison.ts';
@@ -90,21 +90,22 @@ export class CheckedCalls {
       send === undefined ? calls.map((each) => driver.call(...each).then(withCount)) : (await send()).map(withCount),
     );
     const completed = results.map(({ called }) => called);
-    if (driver.hasProviderRecords && driver.provider.isAmbiguous)
+    if (driver.hasProviderRecords && driver.provider.hasGuessedSender)
       throw new NotApplicable('its requests do not say which key they are for');
     const refusal = results.find(({ called, after }) => isRefusalOfNewOrder(called, after, driver.fixture.canReserve));
     if (refusal !== undefined && !driver.hasProviderRecords) await this.endIfFundsAreUsedUp(refusal.called);
     for (const [index, { called, after }] of results.entries()) {
       /** "not now" speaks only for the requests of its own call. Concurrent calls for one order send requests that look alike. */
       const sharesOrder = completed.some((other) => other !== called && other.order === called.order);
-      if (!sharesOrder || called.outcome !== 'not now') this.checkResponse(called, before[index] as Count, after);
+      if (!sharesOrder || called.outcome !== 'not now')
+        this.checkResponse(called, before[index] as HoldsAndEffects, after);
     }
-    await this.parts.money.afterCalls();
+    await this.parts.money.compareAfterCalls();
     return completed;
   }
 
   /** Checks what the books hold for an order between calls, and returns that count. */
-  async checkBooks(order: Order): Promise<Count> {
+  async checkBooks(order: Order): Promise<HoldsAndEffects> {
     await this.parts.driver.letProviderCatchUp();
     const count = await this.parts.driver.count(order);
     this.parts.verdict.report(judgeBooks(order, count), order);
@@ -115,19 +116,22 @@ export class CheckedCalls {
    * Applies the duties to one response. They must see the order's phase from before the response, so the phase advances afterwards. `judgeReference` expects
    * each repeated post to return the same id.
    */
-  private checkResponse(called: CompletedCall, before: Count, after: Count): void {
+  private checkResponse(called: CompletedCall, before: HoldsAndEffects, after: HoldsAndEffects): void {
     const { driver, verdict } = this.parts;
     const { history, provider, setup } = driver;
     verdict.report(judgeChanges(called, provider.books.compared), called);
     verdict.report(judgeResponse(called, before, after, setup.books.mayLookUpLag), called);
-    verdict.pass(RULE_OF[hookFor(called.hook, called.order.call)], `${nameOf(called)} answers ${called.outcome}`);
-    driver.takeResponse(called);
+    verdict.notePassed(
+      RULE_OF_HOOK[hookFor(called.hook, called.order.call)],
+      `${hookNameOfCall(called)} answers ${called.outcome}`,
+    );
+    driver.advancePhase(called);
     /** Books would show a second effect themselves. */
     if (after.isInferred === true) verdict.report(judgeReference(called, history), called);
   }
 
   /** Counts the holds (`held`) and effects (`posted`) before a call. Before a lookup, the ledger adds what that count does not show. */
-  private async countBefore([hook, order]: PlannedCall): Promise<Count> {
+  private async countBefore([hook, order]: PlannedCall): Promise<HoldsAndEffects> {
     const count = await this.checkBooks(order);
     if (hook !== 'lookUp') return count;
     /** Only `post` has said that the effect exists. If the lookup misses it, the ledger tells which of the two hooks is wrong. */
@@ -141,7 +145,7 @@ export class CheckedCalls {
   }
 
   /** A lookup that stays unclear is right if its post is still under way. The lookup of a new key on the same account tells which hook is wrong. */
-  private async violationOfOpenPost(called: CompletedCall, count: Count): Promise<HookViolation | undefined> {
+  private async violationOfOpenPost(called: CompletedCall, count: HoldsAndEffects): Promise<HookViolation | undefined> {
     const { driver, money } = this.parts;
     if (!asksAboutOpenPost(called, count) || (await money.showsPayment(called.order))) return undefined;
     const other = driver.helperOrder({ act: called.order.call.act });
@@ -163,7 +167,7 @@ export class CheckedCalls {
   private async endIfFundsAreUsedUp(refused: CompletedCall): Promise<void> {
     const lackOfFunds = await lackOfFundsBehind(refused, this.parts.driver);
     if (lackOfFunds === undefined) return;
-    this.parts.verdict.noteNotDone(refused.hook, refused.order, 'refused');
+    this.parts.verdict.noteCallNotDone(refused.hook, refused.order, 'refused');
     throw lackOfFunds;
   }
 }

@@ -8,12 +8,15 @@ import type { HooksDriver } from './driver.ts';
  * Returns whether `works` succeeds once the relay sends the service's own address as `Host`. A service may hang up on a wrong `Host`, which sets
  * `provider.problem`. That error of the set-up is cleared for the experiment, and is put back if the experiment does not help.
  */
-export async function triesOwnHost({ fixture, setup }: HooksDriver, works: () => Promise<boolean>): Promise<boolean> {
+export async function worksWithOwnHostHeader(
+  { fixture, setup }: HooksDriver,
+  works: () => Promise<boolean>,
+): Promise<boolean> {
   const { relay, provider } = fixture;
   const { problem } = provider;
   if (relay === undefined || setup.backends.vendorService === undefined) return false;
   provider.problem = undefined;
-  const helps = await setup.backends.vendorService.host.triesOwnHost(relay.http, works);
+  const helps = await setup.backends.vendorService.host.worksWithOwnHost(relay.http, works);
   if (!helps) provider.problem = problem;
   return helps;
 }
@@ -33,6 +36,6 @@ export async function startWithEitherHost(driver: HooksDriver): Promise<void> {
     await driver.start();
   } catch (error) {
     const hasCalledService = driver.provider.traffic > 0;
-    if (!hasCalledService || !(await triesOwnHost(driver, startsAgain))) throw error;
+    if (!hasCalledService || !(await worksWithOwnHostHeader(driver, startsAgain))) throw error;
   }
 }

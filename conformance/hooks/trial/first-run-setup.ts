@@ -47,22 +47,22 @@ export const resumesTimeAfter = ({ hasJobs, hasMovedAllClocks, hasSeenSkew }: Le
  * True if the suite may pause calls inside the vendor's service: it starts the service, knows its store, and has a ledger. Without a ledger, the further orders
  * would use up the limited funds of the vendor's test data.
  */
-export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
+export const mayPauseInService = ({ backends, books }: HooksSetup): boolean =>
   backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
 
 /** True if the cases take turns at stores that the test has started, and the books are in the service before those stores. */
 const wouldKeepOthersWaiting = (setup: HooksSetup): boolean =>
-  mayEnterService(setup) &&
+  mayPauseInService(setup) &&
   [...setup.backends.stores.values()].every(({ isOfThisProcess }) => isOfThisProcess === true);
 
 function relaysServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): CaseRunSetup['relaysService'] {
-  if (demands.holdsService !== true || !mayEnterService(setup) || learnt.whyServiceIsDirect !== null) return 'no';
+  if (demands.holdsService !== true || !mayPauseInService(setup) || learnt.whyServiceIsDirect !== null) return 'no';
   return learnt.holdsService ? 'yes' : 'if it works';
 }
 
 function killsServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): CaseRunSetup['killsService'] {
   const service = setup.backends.vendorService;
-  const hasUseForKills = demands.killsService === true || (demands.holdsService === true && mayEnterService(setup));
+  const hasUseForKills = demands.killsService === true || (demands.holdsService === true && mayPauseInService(setup));
   if (!hasUseForKills || service?.isStarted !== true || service.kills === false) return 'no';
   if (service.kills === true || learnt.serviceSurvivesRestart) return 'yes';
   return learnt.whyServiceIsNotKilled === null ? 'if it works' : 'no';

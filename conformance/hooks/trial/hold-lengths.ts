@@ -7,7 +7,7 @@ import type { CompletedCall, Order } from '../record/facts.ts';
 import { judgeChanges } from '../record/judge-changes.ts';
 import { RETRY_DELAYS_MS } from '../record/retries.ts';
 import { USUAL_HOLD_MS } from './driver.ts';
-import { retried } from './retried.ts';
+import { retryUntil } from './retried.ts';
 import type { HooksTrial } from './trial.ts';
 
 /**
@@ -21,14 +21,14 @@ export async function holdIfAccepted(trial: HooksTrial, holdMs: number): Promise
   const { driver, money, verdict } = trial;
   const order = driver.furtherOrder({ holdMs });
   const isAnswered = ({ outcome }: CompletedCall): boolean => outcome === 'done' || outcome === 'refused';
-  const called = await retried(() => driver.call('reserve', order), isAnswered, DELAYS_MS);
+  const called = await retryUntil(() => driver.call('reserve', order), isAnswered, DELAYS_MS);
   const mayHaveHold = driver.history.calls.some((each) => each.order === order && each.outcome === 'unknown');
-  driver.takeResponse(called);
+  driver.advancePhase(called);
   const isAccepted = called.outcome === 'done';
   /** The test provider shows the length of a hold at once. */
   if (isAccepted) verdict.report(judgeChanges(called, driver.provider.books.compared), called);
   else if (mayHaveHold) await trial.driver.untilDone('release', order);
-  money.forget(order);
+  money.ignoreAccountOf(order);
   return isAccepted ? order : undefined;
 }
 
@@ -36,7 +36,7 @@ async function acceptsHold(trial: HooksTrial, holdMs: number): Promise<boolean> 
   const order = await holdIfAccepted(trial, holdMs);
   if (order === undefined) return false;
   await trial.driver.untilDone('release', order);
-  trial.money.forget(order);
+  trial.money.ignoreAccountOf(order);
   return true;
 }
 

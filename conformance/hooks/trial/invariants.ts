@@ -3,11 +3,11 @@
  * Each getter returns an `BooksCheck`, which is a function that resolves with what is wrong, or with undefined. The getter returns undefined if there is
  * nothing to check.
  */
-import type { Audit } from '../setup/queries.ts';
+import type { BooksCheck } from '../setup/queries.ts';
 import type { HooksDriver } from './driver.ts';
 
 /** The line under `Not tested` if `wasBrokenBefore` is set. */
-export const BROKEN_BEFORE =
+export const GAP_OF_BROKEN_INVARIANT =
   '`always` in the cases before whose first call it failed already: begin with books in which `always` holds';
 
 export class Invariants {
@@ -23,17 +23,17 @@ export class Invariants {
    * The option `always`, which is checked after every call. Hooks that call the simulated provider get unusual acts, which `always` need not expect, so
    * it is left out for them.
    */
-  get cheap(): Audit | undefined {
+  get cheapCheck(): BooksCheck | undefined {
     return this.wasBrokenBefore || this.driver.hasProviderRecords ? undefined : this.driver.fixture.books.invariant;
   }
 
   /** The option `always`, and also the invariants that are commands or queries, which are too slow for every call. */
-  get all(): Audit | undefined {
+  get fullCheck(): BooksCheck | undefined {
     return this.wasBrokenBefore ? undefined : this.driver.fixture.books.audit;
   }
 
   /** Call this before the first call of the case. */
   async begin(): Promise<void> {
-    this.wasBrokenBefore = (await this.cheap?.()) !== undefined;
+    this.wasBrokenBefore = (await this.cheapCheck?.()) !== undefined;
   }
 }

@@ -60,9 +60,9 @@ export class JobRetries {
       driver.fixture.stores.length > 0 &&
       driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
     if (jobs.areKnown || !hasMetFault || !jobs.couldMoveAllClocks) return;
-    if (!(await this.balances.isUnderWay(account))) return;
-    jobs.demandClockToExplain(difference);
-    const hasMoved = async (): Promise<boolean> => !(await this.balances.isUnderWay(account));
+    if (!(await this.balances.isMoneyUnderWay(account))) return;
+    jobs.rerunOnClockToExplain(difference);
+    const hasMoved = async (): Promise<boolean> => !(await this.balances.isMoneyUnderWay(account));
     if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
   }
 
@@ -71,18 +71,18 @@ export class JobRetries {
    * the latest time that the stores have seen.
    */
   async catchUpWithStores(account: TestAccount): Promise<void> {
-    if (this.jobs.isBehindStores && (await this.balances.isUnderWay(account))) this.jobs.demandClock();
+    if (this.jobs.isBehindStores && (await this.balances.isMoneyUnderWay(account))) this.jobs.rerunIfNoClock();
   }
 
   /** Returns what is wrong with the account once its job has had its time. It returns undefined if nothing is, or if that is still open. */
   async differenceAfterRetries(account: TestAccount): Promise<string | undefined> {
     const { jobs } = this;
-    const hasHadItsTime = await jobs.awaitRetry(async () => !(await this.balances.isUnderWay(account)));
-    if (!(await this.balances.isUnderWay(account))) return this.balances.differenceIn(account);
+    const hasHadItsTime = await jobs.awaitRetry(async () => !(await this.balances.isMoneyUnderWay(account)));
+    if (!(await this.balances.isMoneyUnderWay(account))) return this.balances.differenceIn(account);
     const difference = await this.balances.differenceIn(account);
     if (hasHadItsTime) return difference && `${difference}. A day has passed, in which no job has moved the rest`;
-    jobs.demandClock();
-    this.balances.undecided.add(account);
+    jobs.rerunIfNoClock();
+    this.balances.undecidedAccounts.add(account);
     return undefined;
   }
 
@@ -93,12 +93,12 @@ export class JobRetries {
   async passLastDay(): Promise<void> {
     if (!this.mayJobRetry || !this.jobs.movesAllClocks) return;
     await this.jobs.releaseHolds();
-    await this.jobs.skip(LONGEST_RETRY_MS);
+    await this.jobs.skipTime(LONGEST_RETRY_MS);
   }
 
   /** The line under `Not tested` at the end of a case, if a retry could not be waited for. */
   get gap(): string | undefined {
-    if (this.balances.undecided.size > 0) return RETRY_NOT_SEEN;
+    if (this.balances.undecidedAccounts.size > 0) return RETRY_NOT_SEEN;
     const hasInterruptedJob = this.driver.history.orders.some(
       ({ interruptedJob }) => interruptedJob?.job === 'of the call',
     );

@@ -16,13 +16,13 @@
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
-import { isProbe } from '../record/calls.ts';
-import { hasInterruption, isOvertaken, traceOfLostJob } from '../record/circumstances.ts';
+import { isPostOfReleasedKey } from '../record/calls.ts';
+import { hasInterruption, hasReservedAfterRelease, traceOfLostJob } from '../record/circumstances.ts';
 import type { CallRecord, CompletedCall, Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { startOfExperiment, traceOf } from '../record/trace.ts';
 import { callText, type HookViolation } from '../record/violation.ts';
-import type { Audit } from '../setup/queries.ts';
+import type { BooksCheck } from '../setup/queries.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { BalanceReader } from './balance-reader.ts';
 import type { HooksDriver } from './driver.ts';
@@ -53,7 +53,7 @@ interface Parts {
 type Blame = Omit<HookViolation, 'saw'>;
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
-async function findingAfterLag(check: Audit): Promise<string | undefined> {
+async function findingAfterLag(check: BooksCheck): Promise<string | undefined> {
   let wrong: string | undefined;
   await waitUntil(async () => {
     wrong = await check();
@@ -84,7 +84,7 @@ export class MoneyComparison {
 
   /** Notes the account of a call that may have moved money, so that the next comparison covers that account. */
   noteResponse(called: CompletedCall): void {
-    if (called.hook === 'lookUp' || isProbe(called)) return;
+    if (called.hook === 'lookUp' || isPostOfReleasedKey(called)) return;
     const account = this.accountOf(called.order);
     this.lastMove = this.moveUpToNow(called);
     this.isInvariantUnchecked = true;
@@ -98,23 +98,24 @@ export class MoneyComparison {
     const account = this.accountOf(order);
     if (account === undefined) return;
     this.uncompared.add(account);
-    this.parts.driver.accounts?.suspect(hook, order);
+    this.parts.driver.accounts?.markSuspectCall(hook, order);
   }
 
   /** Compares the accounts that have had a call since the last comparison, and checks `always`. */
-  async afterCalls(): Promise<void> {
+  async compareAfterCalls(): Promise<void> {
     for (const account of this.uncompared) {
       /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
       const isOverdrawn = this.parts.balances.expectedBalanceOf(account).free < 0;
       if (this.lagMs === undefined || isOverdrawn) await this.compare(account);
     }
-    if (this.isInvariantUnchecked && this.lagMs === undefined) await this.checkInvariants(this.parts.invariants?.cheap);
+    if (this.isInvariantUnchecked && this.lagMs === undefined)
+      await this.checkInvariants(this.parts.invariants?.cheapCheck);
   }
 
   /** Does what `compareAfterCalls` does, and also checks the slow invariants. */
-  async audit(): Promise<void> {
-    await this.afterCalls();
-    if (this.lagMs === undefined) await this.checkInvariants(this.parts.invariants?.all);
+  async compareAndAudit(): Promise<void> {
+    await this.compareAfterCalls();
+    if (this.lagMs === undefined) await this.checkInvariants(this.parts.invariants?.fullCheck);
   }
 
   /** Compares every account, since a call or a timer may have changed that of another order. `when` begins the message of a wrong balance. */
@@ -123,14 +124,14 @@ export class MoneyComparison {
     /** A lagging balance may be right only because it is old, so this first waits for the lag. */
     if (this.lagMs !== undefined) await sleep(Math.min(MAX_LAG_MS, LAG_MARGIN * this.lagMs));
     for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
-    if (this.lagMs !== undefined) await this.checkInvariants(invariants?.all);
-    else if (this.isInvariantUnchecked) await this.checkInvariants(invariants?.cheap);
+    if (this.lagMs !== undefined) await this.checkInvariants(invariants?.fullCheck);
+    else if (this.isInvariantUnchecked) await this.checkInvariants(invariants?.cheapCheck);
   }
 
   /** Compares every account at the end of a case, after a day if a job may have been interrupted. Returns a line for `Not tested` if no day could pass. */
   async compareAtEnd(): Promise<string | undefined> {
     const { retries, invariants } = this.parts;
-    const hasAnythingToCompare = this.lastMoves.size > 0 || invariants?.all !== undefined;
+    const hasAnythingToCompare = this.lastMoves.size > 0 || invariants?.fullCheck !== undefined;
     if (!this.isStopped && hasAnythingToCompare) await retries?.passLastDay();
     await this.compareAll();
     return retries?.gap;
@@ -146,14 +147,14 @@ export class MoneyComparison {
   }
 
   /** From now on, balances are compared only on request, since a job moves the money. */
-  expectLag(): void {
+  assumeBalancesLag(): void {
     this.parts.driver.history.add({ type: 'lag', ms: 0 });
   }
 
   /** Returns whether the account of this order differs from the responses only by money that has not moved yet. */
-  async awaitsJob(order: Order): Promise<boolean> {
+  async isStillToMove(order: Order): Promise<boolean> {
     const account = this.accountOf(order);
-    return account !== undefined && (await this.parts.balances.isUnderWay(account));
+    return account !== undefined && (await this.parts.balances.isMoneyUnderWay(account));
   }
 
   /**
@@ -162,7 +163,7 @@ export class MoneyComparison {
    */
   async lastingDifference(order: Order): Promise<string | undefined> {
     const account = this.accountOf(order);
-    this.forget(order);
+    this.ignoreAccountOf(order);
     return account && findingAfterLag(() => this.parts.balances.differenceIn(account));
   }
 
@@ -170,12 +171,12 @@ export class MoneyComparison {
    * Returns what is wrong with this account or with the invariant, as a clause, without failing the run. It returns undefined if nothing
    * is, or if a call is still uncertain.
    */
-  async findingIn(account: TestAccount): Promise<string | undefined> {
+  async problemOfAccount(account: TestAccount): Promise<string | undefined> {
     const { balances, invariants } = this.parts;
     if (!balances.isCertain(account.orders.keys())) return undefined;
     const difference = await findingAfterLag(() => balances.differenceIn(account));
     return difference === undefined
-      ? invariants?.cheap && findingAfterLag(invariants.cheap)
+      ? invariants?.cheapCheck && findingAfterLag(invariants.cheapCheck)
       : `the account ${difference}`;
   }
 
@@ -192,17 +193,17 @@ export class MoneyComparison {
   }
 
   /** The account of this order is not compared, unless it gets a further call. */
-  forget(order: Order): void {
+  ignoreAccountOf(order: Order): void {
     const account = this.accountOf(order);
     if (account === undefined) return;
     this.lastMoves.delete(account);
-    this.parts.balances.undecided.delete(account);
+    this.parts.balances.undecidedAccounts.delete(account);
     this.uncompared.delete(account);
   }
 
   /** Like `ignoreAccountOf`, for an account whose balance the responses do not tell. Its unclear calls keep no invariant from being checked. */
-  giveUpAccountOf(order: Order): void {
-    this.forget(order);
+  markUnpredictable(order: Order): void {
+    this.ignoreAccountOf(order);
     for (const each of this.accountOf(order)?.orders.keys() ?? [])
       this.parts.driver.history.add({ type: 'left out of the balance', order: each });
   }
@@ -220,7 +221,7 @@ export class MoneyComparison {
   }
 
   private accountOf(order: Order): TestAccount | undefined {
-    return this.parts.driver.accounts?.of(order)?.account;
+    return this.parts.driver.accounts?.chargeOfOrder(order)?.account;
   }
 
   private moveUpToNow(called: CompletedCall): Move {
@@ -228,7 +229,7 @@ export class MoneyComparison {
   }
 
   /** Returns what the check finds, if that lasts and no other call has begun meanwhile. If the finding goes away, it records the lag. */
-  private async confirmedFinding(check: Audit): Promise<string | undefined> {
+  private async confirmedFinding(check: BooksCheck): Promise<string | undefined> {
     const { driver, jobs } = this.parts;
     const [move, began] = [this.lastMove, preciseTime()];
     if ((await check()) === undefined) return undefined;
@@ -244,8 +245,8 @@ export class MoneyComparison {
     const move = this.lastMoves.get(account);
     if (this.isStopped || move === undefined || !balances.isCertain(account.orders.keys())) return;
     const wasRightAfterMove = !this.uncompared.delete(account);
-    const check: Audit = () => balances.differenceIn(account);
-    const found = await (balances.undecided.has(account) ? check() : this.confirmedFinding(check));
+    const check: BooksCheck = () => balances.differenceIn(account);
+    const found = await (balances.undecidedAccounts.has(account) ? check() : this.confirmedFinding(check));
     if (found !== undefined) await retries?.catchUpWithStores(account);
     if (found !== undefined && blame === undefined) await retries?.lookForUnknownJob(account, found);
     const isLeftToJob = found !== undefined && blame === undefined && retries?.mayJobRetry === true;
@@ -253,7 +254,7 @@ export class MoneyComparison {
     /** An interrupted call is more likely to be wrong than the plain call that has finished its order. */
     const suspect = account.suspect ?? move.called;
     /** An interrupted job stays the suspect, since its queue may deliver it again much later. */
-    if (balances.undecided.has(account)) this.expectLag();
+    if (balances.undecidedAccounts.has(account)) this.assumeBalancesLag();
     else if (account.suspect?.order.interruptedJob === undefined) account.suspect = undefined;
     if (difference === undefined) return;
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
@@ -266,7 +267,7 @@ export class MoneyComparison {
   private blameFor(account: TestAccount, suspect: Pick<CallRecord, 'hook' | 'order'>, isCausedByCalls: boolean): Blame {
     const { driver, balances } = this.parts;
     const { order } = suspect;
-    const wasOvertaken = isOvertaken(driver.history, order);
+    const wasOvertaken = hasReservedAfterRelease(driver.history, order);
     /** A job that ends an expired hold does the work of `release`. */
     const hook = wasOvertaken || order.interruptedJob?.job === 'timed' ? 'release' : hookFor(suspect.hook, order.call);
     return {
@@ -276,14 +277,14 @@ export class MoneyComparison {
     };
   }
 
-  private async checkInvariants(audit: Audit | undefined): Promise<void> {
+  private async checkInvariants(audit: BooksCheck | undefined): Promise<void> {
     const { balances, retries } = this.parts;
     const move = this.lastMove;
     if (this.isStopped || audit === undefined || move === undefined || !balances.isCertain()) return;
     this.isInvariantUnchecked = false;
     const wrong = await this.confirmedFinding(audit);
     /** An invariant may rightly wait for the same job as a balance does. */
-    if (wrong === undefined || balances.undecided.size > 0) return;
+    if (wrong === undefined || balances.undecidedAccounts.size > 0) return;
     if ((await retries?.isRepairedByJob(async () => (await audit()) === undefined)) === true) return;
     const { hook, order } = move.called;
     const saw = `After ${callText(move.called)}, ${wrong}`;

@@ -9,7 +9,7 @@ import { RerunRequest, type Trial } from '../../harness/trial.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { AttemptId, CaseRunSetup } from '../fixture/case-run-setup.ts';
 import type { HookFailure } from '../record/counterexample.ts';
-import { RULE_OF } from '../record/violation.ts';
+import { RULE_OF_HOOK } from '../record/violation.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 import type { CaseFindings } from './findings.ts';
@@ -52,12 +52,12 @@ export function rerunOnOneProcess(trial: TrialOnReplicas, error: unknown, { isOf
   if (mayBeLate && trial.timeoutFactor === 1) return;
   const message = error instanceof Error ? error.message : String(error);
   const saw = failure?.violation.saw ?? trial.driver.fixture.withoutSecrets(message);
-  trial.findings.troubleOnReplicas = { saw, isOfStart, rule: failure && RULE_OF[failure.violation.hook] };
+  trial.findings.troubleOnReplicas = { saw, isOfStart, rule: failure && RULE_OF_HOOK[failure.violation.hook] };
   trial.rerun(saw, isOfStart ? runSetupAt('last', undefined) : runSetupAfterTrouble(trial.runSetup, trial.openAttempt));
 }
 
 /** Call this if a trial has ended without a failure. It returns if that is the verdict of the case. */
-export function rerunUnlessSettled(trial: TrialOnReplicas): void {
+export function rerunUnlessPassIsFinal(trial: TrialOnReplicas): void {
   const changes = runSetupAfterPass(trial.runSetup);
   if (changes === undefined) {
     warnOfReplicas(trial);

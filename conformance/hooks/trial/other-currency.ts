@@ -6,7 +6,7 @@
 import { waitUntil } from '../../io/clock.ts';
 import { CURRENCY } from '../record/names.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
-import { RULE_OF } from '../record/violation.ts';
+import { RULE_OF_HOOK } from '../record/violation.ts';
 import { fundsTakingHook } from './competitor.ts';
 import type { HooksTrial } from './trial.ts';
 
@@ -19,9 +19,10 @@ export async function tryOtherCurrency(trial: HooksTrial): Promise<boolean> {
   const { driver, money } = trial;
   const { accounts } = driver;
   if (accounts === undefined) return false;
-  const { account, amount } = accounts.chargeOf(USUAL_AMOUNT);
+  const { account, amount } = accounts.newCharge(USUAL_AMOUNT);
   await driver.prepare();
-  if (!(await accounts.hasActsIn(OTHER_CURRENCY, { account, amount })) || accounts.hasFree !== true) return false;
+  if (!(await accounts.hasActsIn(OTHER_CURRENCY, { account, amount })) || accounts.showsFreeFunds !== true)
+    return false;
   const [hook, order] = [fundsTakingHook(driver), driver.newOrder({ account, amount, currency: OTHER_CURRENCY })];
   const isDebited = async (): Promise<boolean> => (await accounts.balanceOf(account)).free === account.funds - amount;
   if ((await driver.untilDone(hook, order)) === 'done' && (await waitUntil(isDebited, MAX_LAG_MS)))
@@ -31,7 +32,7 @@ export async function tryOtherCurrency(trial: HooksTrial): Promise<boolean> {
     );
   if (trial.canReserve) await driver.untilDone('release', order);
   /** The responses do not tell what this account must show, so later comparisons leave it out. */
-  money.giveUpAccountOf(order);
-  trial.verdict.pass(RULE_OF[hook], `an order in ${OTHER_CURRENCY} was tried`);
+  money.markUnpredictable(order);
+  trial.verdict.notePassed(RULE_OF_HOOK[hook], `an order in ${OTHER_CURRENCY} was tried`);
   return true;
 }

@@ -13,8 +13,8 @@ import { waitUntil } from '../../io/clock.ts';
 import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
 import { fileWrites } from '../pause-points/file-writes.ts';
-import { MOMENTS } from '../pause-points/moments.ts';
-import type { PausePoints, PointKind } from '../pause-points/pause-points.ts';
+import { MOMENTS_AS_POINTS } from '../pause-points/moments.ts';
+import type { PausePointSource, PointKind } from '../pause-points/pause-points.ts';
 import { requestPoints } from '../provider/request-points.ts';
 import { isDefinite } from '../record/calls.ts';
 import type { InterruptionKind } from '../record/fault.ts';
@@ -39,7 +39,8 @@ const unlessUnusable = <T>(work: Promise<T>): Promise<T | undefined> =>
 
 /** The writes to files as pause points, or the reason why there are none. */
 type FilePoints =
-  { readonly points: PausePoints; readonly whyNone?: never } | { readonly points?: never; readonly whyNone: string };
+  | { readonly points: PausePointSource; readonly whyNone?: never }
+  | { readonly points?: never; readonly whyNone: string };
 
 export class PausePointChoice {
   private readonly driver: HooksDriver;
@@ -61,14 +62,14 @@ export class PausePointChoice {
    * Returns the sources of pause points of these kinds that the hooks have. A source can list the steps of a call, and pause one: each store is one, and the
    * provider's server is two, for requests and for replies. Asking for the writes to files may restart the hooks.
    */
-  async among(kinds: readonly PointKind[]): Promise<readonly PausePoints[]> {
+  async sourcesOfKinds(kinds: readonly PointKind[]): Promise<readonly PausePointSource[]> {
     const { fixture, provider, sendsRequests } = this.driver;
     if (kinds.includes('file write')) this.files ??= await this.watchFiles();
     const atProvider = (['request', 'reply'] as const).map((kind) =>
       requestPoints(provider, kind, () => fixture.watchProcesses()),
     );
     const inFiles = this.files?.points === undefined ? [] : [this.files.points];
-    const all = [...fixture.stores, ...inFiles, ...(sendsRequests ? atProvider : []), MOMENTS];
+    const all = [...fixture.stores, ...inFiles, ...(sendsRequests ? atProvider : []), MOMENTS_AS_POINTS];
     return all.filter(({ kind }) => kinds.includes(kind));
   }
 
@@ -77,7 +78,7 @@ export class PausePointChoice {
    * the last resort. But they also serve for concurrent calls beside the writes to files, since no second call can run while the only
    * thread of a program is paused.
    */
-  async bestFor(interruption: InterruptionKind, found: readonly PointKind[]): Promise<readonly PointKind[]> {
+  async bestKindsFor(interruption: InterruptionKind, found: readonly PointKind[]): Promise<readonly PointKind[]> {
     const exact = found.filter((kind) => kind !== 'moment');
     const hasOnlyFiles = exact.length === 1 && exact.includes('file write');
     if (interruption === 'kill' && hasOnlyFiles && !(await this.keepsBooksInFiles()))
@@ -118,9 +119,9 @@ export class PausePointChoice {
       return { whyNone: `the hooks are a function${fixture.hasFiles ? ': use hooks:module:FILE' : ''}` };
     const supervisor = supervisorProgram();
     if ('whyNot' in supervisor) return { whyNone: `the supervisor cannot run: ${supervisor.whyNot}` };
-    const watch = await fixture.watch(supervisor.path);
+    const watch = await fixture.watchFileWrites(supervisor.path);
     if (await this.waitUntilResponsive()) return { points: fileWrites(watch) };
-    await fixture.unwatch();
+    await fixture.unwatchFileWrites();
     return {
       whyNone: 'lookup gave no clear answer under the supervisor: let lookup respond within three seconds of a start',
     };
@@ -132,7 +133,7 @@ export class PausePointChoice {
     if (driver.fixture.hasFiles) return true;
     const order = driver.newOrder();
     for (const hook of driver.fixture.canReserve ? (['reserve', 'release'] as const) : (['post'] as const))
-      driver.takeResponse(await driver.call(hook, order));
+      driver.advancePhase(await driver.call(hook, order));
     return driver.fixture.hasFiles;
   }
 

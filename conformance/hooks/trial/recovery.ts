@@ -10,7 +10,7 @@
 
 import { preciseTime } from '../../io/clock.ts';
 import { hasKilledService } from '../record/circumstances.ts';
-import { mayBeLockedOut, mayBeRecovering, RETRY_DELAYS_MS } from '../record/retries.ts';
+import { mayBreakerBeOpen, mayLostLockRemain, RETRY_DELAYS_MS } from '../record/retries.ts';
 import { traceOf } from '../record/trace.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
@@ -26,11 +26,11 @@ export async function waitsForRecovery(driver: HooksDriver, jobs: BackgroundJobs
   const trace = traceOf(history);
   const hasLostReplica = trace.events.some((event) => event.type === 'call' && event.called.met === 'killed replica');
   const mayHaveLeftLease = hasKilledService(trace) || hasLostReplica;
-  if (mayHaveLeftLease) jobs.demandClock();
+  if (mayHaveLeftLease) jobs.rerunIfNoClock();
   if (!mayHaveLeftLease || !jobs.movesAllClocks)
-    return mayBeRecovering(history, preciseTime()) || mayBeLockedOut(history, preciseTime());
+    return mayBreakerBeOpen(history, preciseTime()) || mayLostLockRemain(history, preciseTime());
   if (tries >= RETRY_DELAYS_MS.length + LEASE_SKIPS.count) return false;
   driver.note('fault', `${LEASE_SKIPS.minutes} minutes pass`);
-  await jobs.skip(LEASE_SKIPS.minutes * 60_000);
+  await jobs.skipTime(LEASE_SKIPS.minutes * 60_000);
   return true;
 }

@@ -9,7 +9,7 @@ import { isDefinite } from '../record/calls.ts';
 import { MAX_LAG_MS, RETRY_DELAYS_MS } from '../record/retries.ts';
 
 /** Repeats the attempt after each delay, until its result is good. Returns the last result. */
-export async function retried<Result>(
+export async function retryUntil<Result>(
   attempt: () => Promise<Result>,
   isGood: (result: Result) => boolean,
   delaysMs = RETRY_DELAYS_MS,
@@ -24,7 +24,7 @@ export async function retried<Result>(
 }
 
 /** Returns what the check finds, but only if a second check still finds something after the time that a balance may lag. */
-export const confirmedAfterLag = <Wrong>(check: () => Promise<Wrong | undefined>): Promise<Wrong | undefined> =>
-  retried(check, (wrong) => wrong === undefined, [MAX_LAG_MS]);
+export const findingIfItLasts = <Wrong>(check: () => Promise<Wrong | undefined>): Promise<Wrong | undefined> =>
+  retryUntil(check, (wrong) => wrong === undefined, [MAX_LAG_MS]);
 
 export const hasDefiniteOutcome = ({ outcome }: HookResponse): boolean => isDefinite(outcome);

@@ -1,6 +1,6 @@
 /** Starts the hooks for one case, and tells a failure of that case from one that would end every case in the same way. */
 
-import { CouldNotRun, Unanswered } from '../../io/could-not-run.ts';
+import { CouldNotRun, UnansweredCall } from '../../io/could-not-run.ts';
 import type { Order } from '../record/facts.ts';
 import type { HooksDriver } from './driver.ts';
 import { startWithEitherHost } from './either-host.ts';
@@ -21,8 +21,8 @@ export async function startHooks(driver: HooksDriver, money: MoneyComparison, in
  */
 async function checkInvariantAfter(order: Order, money: MoneyComparison, invariants: Invariants): Promise<void> {
   /** `ignoreAccountOf` takes the account out of the comparisons, so that `compareAfterCalls` checks only the invariant. */
-  money.forget(order);
-  await money.afterCalls().catch(() => {
+  money.ignoreAccountOf(order);
+  await money.compareAfterCalls().catch(() => {
     invariants.wasBrokenBefore = true;
   });
 }
@@ -32,7 +32,7 @@ async function checkInvariantAfter(order: Order, money: MoneyComparison, invaria
  * in the set-up, would fail every case in the same slow way.
  */
 export function whyFatal(error: unknown, { accounts, fixture }: HooksDriver, caseName: string): string | undefined {
-  if (error instanceof Unanswered) return error.message;
+  if (error instanceof UnansweredCall) return error.message;
   if (!(error instanceof CouldNotRun)) return undefined;
   /** The fault `adapter` blames the user's set-up, and `fixture.problem` is an error that the fixture has met, such as one at a relay. */
   const hasLedgerNeverWorked = accounts?.isOpeningChecked === false;

@@ -1,2 +1,3 @@
 /** Joins patterns into the source of one that matches wherever any of them does. Their flags are dropped. */
-export const anyOf = (...patterns: readonly RegExp[]): string => patterns.map(({ source }) => source).join('|');
+export const patternAlternatives = (...patterns: readonly RegExp[]): string =>
+  patterns.map(({ source }) => source).join('|');

@@ -14,15 +14,15 @@
  * | `echo pay {x} \| sh`  | `a;b` | refused, since the value's place in the second shell's script is unknown |
  */
 import { CouldNotRun } from '../could-not-run.ts';
-import { anyOf } from './any-of.ts';
-import { indexesIn, MARKER, markerOf } from './markers.ts';
-import { type Context, HERE_DOCUMENT_END, replaceMarkers } from './replace-markers.ts';
+import { patternAlternatives } from './any-of.ts';
+import { MARKER, markerIndexesIn, markerOf } from './markers.ts';
+import { HERE_DOCUMENT_END, type QuotingContext, replaceMarkers } from './replace-markers.ts';
 import { secondShellsIn } from './second-shells.ts';
-import { shellWord, VALUE_PREFIX } from './shell.ts';
+import { shellWord, VALUE_VARIABLE_PREFIX } from './shell.ts';
 
 /** In such a command even a plain word could become syntax. In these patterns, `\0` is either end of a marker (`\0N\0`). */
 const UNSAFE_TO_PASTE_INTO = new RegExp(
-  anyOf(
+  patternAlternatives(
     /<</, // `cat <<END`: the value `END` could end the here-document.
     /\$\w+\0/, // `$HOME{x}`: the value would lengthen the variable's name.
     /[\\~]\0/, // `\{x}`, `~{x}`: the value would be escaped, or name a user's home.
@@ -31,7 +31,7 @@ const UNSAFE_TO_PASTE_INTO = new RegExp(
 );
 /** In such a script of a second shell, quotes may not protect a value. */
 const UNSAFE_TO_QUOTE_IN = new RegExp(
-  anyOf(
+  patternAlternatives(
     /<</, // In a here-document, quotes are ordinary text.
     /`/, // A backtick in the value ends the substitution, even inside quotes.
     /\$\(\(/, // Arithmetic evaluates quoted text too.
@@ -63,7 +63,7 @@ export function filledCommand(command: string, placeholder: RegExp, values: (nam
   const texts = givenTexts.every(isPlainWord) ? givenTexts : quoteForSecondShells(marked, givenTexts, placeholders);
   const canPaste = (text: string): boolean => isPlainWord(text) && !UNSAFE_TO_PASTE_INTO.test(marked);
   if (texts.every(canPaste)) return marked.replace(MARKER, (_, index: string) => texts[Number(index)] ?? '');
-  const assignments = texts.map((text, index) => `${VALUE_PREFIX}${index}=${shellWord(text)}; `).join('');
+  const assignments = texts.map((text, index) => `${VALUE_VARIABLE_PREFIX}${index}=${shellWord(text)}; `).join('');
   return assignments + replaceMarkers(marked, (index, context) => referenceTo(index, texts[index] ?? '', context));
 }
 
@@ -84,7 +84,9 @@ function quoteForSecondShells(
   const { scripts, atRisk } = secondShellsIn(marked);
   /** A value that is a whole script, as in `sh -c {x}`, is meant to be run. It cannot be quoted, so it must have no syntax either. */
   const wholeScripts = scripts.filter((script) => ONLY_A_MARKER.test(script));
-  const unsafe = [...atRisk, ...wholeScripts.flatMap(indexesIn)].find((index) => SHELL_SYNTAX.test(texts[index] ?? ''));
+  const unsafe = [...atRisk, ...wholeScripts.flatMap(markerIndexesIn)].find((index) =>
+    SHELL_SYNTAX.test(texts[index] ?? ''),
+  );
   if (unsafe !== undefined) throw refusal(unsafe);
   let quoted = texts;
   for (const script of scripts.filter((each) => !wholeScripts.includes(each))) {
@@ -104,7 +106,7 @@ function quoteForSecondShells(
 
 interface Marker {
   readonly index: number;
-  readonly context: Context;
+  readonly context: QuotingContext;
 }
 
 function markersIn(script: string): readonly Marker[] {
@@ -117,8 +119,8 @@ function markersIn(script: string): readonly Marker[] {
 }
 
 /** Returns what expands to the value. `context` is the innermost construct around the marker, named by the text that closes it. */
-function referenceTo(index: number, text: string, context: Context): string {
-  const variable = `${VALUE_PREFIX}${index}`;
+function referenceTo(index: number, text: string, context: QuotingContext): string {
+  const variable = `${VALUE_VARIABLE_PREFIX}${index}`;
   const isInHereDocument = context === HERE_DOCUMENT_END;
   const isInArithmetic = context === '))';
   /** A here-document splits no words, and would keep quotes as text. */

@@ -45,7 +45,7 @@ const SHELL_OPTION_WITH_VALUE = /^([-+][a-zA-Z]*[oO]|--rcfile|--init-file)$/;
 /** The position of a word that was not found, as `findIndex` gives it. */
 const NONE = -1;
 
-export const isHarmless = (program: string): boolean => HARMLESS.has(program);
+export const neverStartsShell = (program: string): boolean => HARMLESS.has(program);
 
 /** A command without a program has only assignments, which pass their text on in variables. */
 export const passesTextOn = (program: string): boolean => program === '' || PASSES_TEXT_ON.has(program);
@@ -54,7 +54,7 @@ const startsShell = (name: string): boolean =>
   SHELL.test(name) || TAKES_COMMAND.has(name) || name === 'eval' || name === 'ssh';
 
 const isKnown = (name: string): boolean =>
-  passesTextOn(name) || isHarmless(name) || BUILDS_COMMANDS.has(name) || startsShell(name) || name === 'trap';
+  passesTextOn(name) || neverStartsShell(name) || BUILDS_COMMANDS.has(name) || startsShell(name) || name === 'trap';
 
 const textsOf = (words: readonly Word[]): readonly string[] => words.map(({ text }) => text);
 
@@ -103,7 +103,7 @@ function positionOfProgram(names: readonly string[], texts: readonly string[]): 
  * | `docker exec db psql -d dash -c …`      | `NONE`, since `dash` may be a shell or the option's value |
  */
 function positionBehindWrapper(names: readonly string[], texts: readonly string[], wrapper: number): number {
-  const harmless = names.findIndex((name, position) => position > wrapper && isHarmless(name));
+  const harmless = names.findIndex((name, position) => position > wrapper && neverStartsShell(name));
   const followsHarmless = (position: number): boolean => harmless !== NONE && harmless < position;
   const shell = names.findIndex((name, position) => {
     /** Of the programs that build commands, only `watch` is looked for behind a wrapper. */

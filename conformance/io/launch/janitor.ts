@@ -11,7 +11,7 @@ import { appendFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { removeUnlessMounted } from '../mounts.ts';
-import { attempt, newTag, signal, type Tag } from './tree.ts';
+import { newProcessTag, type ProcessTag, signalIgnoringErrors, undefinedIfThrows } from './tree.ts';
 
 /**
  * The source of a script for `node -e`, whose argument is the folder of a run. The script kills the processes that carry a listed
@@ -42,21 +42,21 @@ export function removeFolder(folder: string): void {
     removeUnlessMounted(folder);
     return true;
   };
-  if (attempt(remove) === true) return;
+  if (undefinedIfThrows(remove) === true) return;
   spawnSync('chmod', ['-R', 'u+rwX', folder]);
-  attempt(remove);
+  undefinedIfThrows(remove);
 }
 
 /** A tag is a memory limit in KiB. `/proc/PID/limits` shows the limit in bytes, so the file `tags` has bytes too. */
 const BYTES_PER_KIB = 1024;
 
 /** The file `tags` of each announced process that has not started yet. */
-const listsOfTags = new Map<Tag, string>();
+const listsOfTags = new Map<ProcessTag, string>();
 /** The process groups whose leaders run. */
-const groups = new Map<Tag, number>();
+const groups = new Map<ProcessTag, number>();
 
 /** Returns a tag for a process of a site. The tag is listed before the process starts, so that the janitor knows it whenever the harness dies. */
-export function announceTag(siteFolder: string, tag = newTag()): Tag {
+export function announceTag(siteFolder: string, tag = newProcessTag()): ProcessTag {
   const list = join(siteFolder, 'tags');
   appendFileSync(list, `${tag * BYTES_PER_KIB}\n`);
   listsOfTags.set(tag, list);
@@ -64,11 +64,12 @@ export function announceTag(siteFolder: string, tag = newTag()): Tag {
 }
 
 /** Call this once the process with this tag is started. It leads a group of its own. */
-export function noteGroup(child: ChildProcess, tag: Tag): void {
+export function recordGroupForCleanup(child: ChildProcess, tag: ProcessTag): void {
   const [{ pid }, list] = [child, listsOfTags.get(tag)];
   listsOfTags.delete(tag);
   if (pid === undefined) return;
-  const note = (line: string): void => void (list && attempt(() => appendFileSync(list, `${line} ${pid} ${tag}\n`)));
+  const note = (line: string): void =>
+    void (list && undefinedIfThrows(() => appendFileSync(list, `${line} ${pid} ${tag}\n`)));
   groups.set(tag, pid);
   note('group');
   child.once('exit', () => {
@@ -78,9 +79,9 @@ export function noteGroup(child: ChildProcess, tag: Tag): void {
 }
 
 /** Kills the group of the process with this tag, if that process still runs. */
-export function killGroup(tag: Tag): void {
+export function killGroup(tag: ProcessTag): void {
   const pid = groups.get(tag);
-  if (pid !== undefined) signal(-pid, 'SIGKILL');
+  if (pid !== undefined) signalIgnoringErrors(-pid, 'SIGKILL');
 }
 
 /**

@@ -8,5 +8,5 @@ export const MARKER = /\0(\d+)\0/g;
 export const markerOf = (index: number): string => `\0${index}\0`;
 
 /** The indexes of the values whose markers are in the text. */
-export const indexesIn = (text: string): readonly number[] =>
+export const markerIndexesIn = (text: string): readonly number[] =>
   [...text.matchAll(MARKER)].map(([, index]) => Number(index));

@@ -9,10 +9,17 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { StringDecoder } from 'node:string_decoder';
 import { waitUntil, within } from '../clock.ts';
-import { killGroup, noteGroup } from './janitor.ts';
-import { asOneProcess, shellWord } from './shell.ts';
-import { type CommandFence, OPEN_FENCES, SUPERVISIONS, type Supervision } from './supervision.ts';
-import { findTree, killFound, newTag, signal, type Tag, tagging } from './tree.ts';
+import { killGroup, recordGroupForCleanup } from './janitor.ts';
+import { shellWord, withExecIfPossible } from './shell.ts';
+import { type CommandFence, OPEN_FENCES, SUPERVISION_BY_DATA_DIR, type Supervision } from './supervision.ts';
+import {
+  findTaggedProcesses,
+  killUntilNoneFound,
+  newProcessTag,
+  type ProcessTag,
+  shellPrefixSettingTag,
+  signalIgnoringErrors,
+} from './tree.ts';
 
 export interface Launch {
   /** The command, as `/bin/sh -c` reads it. */
@@ -30,7 +37,7 @@ export interface Launch {
   /** Keeps the output of a script in `output`. The script then has pipes, so what it leaves behind must end before the harness does. */
   readonly keepsOutput?: boolean;
   /** The command's stdout is its response, so at least its last `MAX_OUTPUT` characters are kept, and not just `KEPT_CHARACTERS`. */
-  readonly answers?: boolean;
+  readonly isStdoutResponse?: boolean;
   readonly cwd?: string;
   /** The command's environment. The default is that of the harness. */
   readonly env?: NodeJS.ProcessEnv;
@@ -45,7 +52,7 @@ export interface Launch {
   /** The user and group that the command runs as, if the harness is root. */
   readonly user?: number | undefined;
   /** The tag by which the command's processes are found (`tree.ts`). A caller sets it if it must know the tag before the process exists. */
-  readonly tag?: Tag;
+  readonly tag?: ProcessTag;
   /** Is called with each piece of the output that is kept. */
   readonly printed?: (text: string) => void;
 }
@@ -67,10 +74,10 @@ const CLOSING_MS = 250;
 const NOT_FOUND = 127;
 
 /** The data folder of every command that was started with one, by the tag of the command. */
-const dataDirs = new Map<Tag, string>();
+const dataDirs = new Map<ProcessTag, string>();
 
 /** Each is called before a process with a data folder starts. */
-export const START_LISTENERS = new Set<(dataDir: string, tag: Tag) => void>();
+export const START_LISTENERS = new Set<(dataDir: string, tag: ProcessTag) => void>();
 
 export class Process {
   readonly child: ChildProcess;
@@ -80,13 +87,13 @@ export class Process {
   /** The last part of what the command has printed. */
   readonly output = { stdout: '', stderr: '' };
   private readonly launch: Launch;
-  private readonly tag: Tag;
+  private readonly tag: ProcessTag;
   /** Resolves once stdout and stderr have closed. */
   private readonly closed: Promise<readonly unknown[]>;
   private killing: Promise<void> | undefined;
 
   constructor(launch: Launch) {
-    const { kind, dataDir, tag = newTag() } = launch;
+    const { kind, dataDir, tag = newProcessTag() } = launch;
     this.launch = launch;
     this.tag = tag;
     if (dataDir !== undefined) {
@@ -127,12 +134,12 @@ export class Process {
 
   /** Sends a signal to the command's process group. */
   signal(name: NodeJS.Signals): void {
-    if (this.child.pid !== undefined) signal(-this.child.pid, name);
+    if (this.child.pid !== undefined) signalIgnoringErrors(-this.child.pid, name);
   }
 
   /** Returns the command's running processes, also those that have left its group. */
   tree(): readonly number[] {
-    return this.child.pid === undefined ? [] : findTree((tag) => tag === this.tag, this.child.pid);
+    return this.child.pid === undefined ? [] : findTaggedProcesses((tag) => tag === this.tag, this.child.pid);
   }
 
   /**
@@ -153,7 +160,7 @@ export class Process {
   killTree(): Promise<void> {
     const tree = this.tree();
     const killing = this.kill();
-    killFound(() => this.tree(), tree);
+    killUntilNoneFound(() => this.tree(), tree);
     return killing;
   }
 
@@ -171,7 +178,7 @@ export class Process {
     /** A script's daemon may hold its pipes, and lives on all the same. */
     if (this.launch.kind === 'script') return;
     if ((await within(this.closed, CLOSING_MS)) === undefined) {
-      killFound(() => this.tree());
+      killUntilNoneFound(() => this.tree());
       /** All that the dead have written is in the pipes, and is read in this wait, whoever still holds them open. */
       await within(this.closed, CLOSING_MS);
     }
@@ -179,7 +186,7 @@ export class Process {
   }
 
   private keep(name: 'stdout' | 'stderr'): void {
-    const kept = this.launch.answers === true && name === 'stdout' ? MAX_OUTPUT : KEPT_CHARACTERS;
+    const kept = this.launch.isStdoutResponse === true && name === 'stdout' ? MAX_OUTPUT : KEPT_CHARACTERS;
     const decoder = new StringDecoder('utf8');
     this.child[name]?.on('data', (bytes: Buffer) => {
       const text = decoder.write(bytes);
@@ -197,9 +204,10 @@ function supervisorOf(supervision: Supervision | undefined, fence: CommandFence[
 }
 
 /** Starts `PREFIX… SUPERVISOR… /bin/sh -c SCRIPT` in a new process group. */
-function spawnShell(launch: Launch, tag: Tag): ChildProcess {
+function spawnShell(launch: Launch, tag: ProcessTag): ChildProcess {
   const { command, kind, env: given = process.env, dataDir, prefix = [], user } = launch;
-  const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
+  const supervision =
+    dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISION_BY_DATA_DIR.get(dataDir);
   const openFence = OPEN_FENCES.get(given.FINALITY_FENCE ?? '');
   const env = openFence?.environmentOf(command, given) ?? given;
   const supervisor = supervisorOf(supervision, openFence?.supervisor);
@@ -214,7 +222,7 @@ function spawnShell(launch: Launch, tag: Tag): ChildProcess {
     env: dataDir === undefined ? env : { ...env, FINALITY_DATA_DIR: dataDir },
   });
   openFence?.noteStart(child.pid, command);
-  noteGroup(child, tag);
+  recordGroupForCleanup(child, tag);
   /** The fourth pipe leads to the supervisor, which kills the command when that pipe closes. A process that could not be started has no streams. */
   const socket = child.stdio?.[3] as Socket | undefined;
   if (socket && supervision) supervision.attach(socket, launch.isQuery === true);
@@ -226,10 +234,10 @@ function spawnShell(launch: Launch, tag: Tag): ChildProcess {
   return child;
 }
 
-function shellScriptOf({ command, kind, cwd }: Launch, tag: Tag): string {
+function shellScriptOf({ command, kind, cwd }: Launch, tag: ProcessTag): string {
   /** The shell changes the folder, because entering a namespace resets it. */
   const changeFolder = cwd === undefined ? '' : `cd ${shellWord(cwd)} || exit 126; `;
-  return `${tagging(tag)}${changeFolder}${kind === 'script' ? command : asOneProcess(command)}`;
+  return `${shellPrefixSettingTag(tag)}${changeFolder}${kind === 'script' ? command : withExecIfPossible(command)}`;
 }
 
 /** Runs a script to its end. One that hangs is killed, and its code is null. */
@@ -241,12 +249,13 @@ export async function runScript(command: string, withinMs: number): Promise<Exit
 }
 
 /** The running processes that have this data folder. */
-export const processesOf = (dataDir: string): readonly number[] => findTree((tag) => dataDirs.get(tag) === dataDir);
+export const processesOfDataDir = (dataDir: string): readonly number[] =>
+  findTaggedProcesses((tag) => dataDirs.get(tag) === dataDir);
 
 /** Kills what is left of all processes whose data folder's path begins with `folder`. That takes in `/x/10` for `/x/1`. */
 export function killLeftoverProcesses(folder: string): void {
   const tags = new Set([...dataDirs].flatMap(([tag, dataDir]) => (dataDir.startsWith(folder) ? [tag] : [])));
   for (const tag of tags) dataDirs.delete(tag);
-  if (tags.size > 0) killFound(() => findTree((tag) => tags.has(tag)));
+  if (tags.size > 0) killUntilNoneFound(() => findTaggedProcesses((tag) => tags.has(tag)));
   for (const tag of tags) killGroup(tag);
 }

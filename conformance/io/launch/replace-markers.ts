@@ -9,16 +9,23 @@
 export const HERE_DOCUMENT_END = 'FINALITY_END';
 
 /** The innermost open construct, named by the text that closes it. `))` is arithmetic. At the top level the context is undefined. */
-export type Context = "'" | '"' | '`' | ')' | '))' | 'esac' | typeof HERE_DOCUMENT_END | undefined;
+export type QuotingContext = "'" | '"' | '`' | ')' | '))' | 'esac' | typeof HERE_DOCUMENT_END | undefined;
 
 /** Returns the text for the marker of the value with this index. */
-export type Replacer = (index: number, context: Context) => string;
+export type Replacer = (index: number, context: QuotingContext) => string;
 
 export const replaceMarkers = (script: string, replacer: Replacer): string => new Walk(script, replacer, []).run();
 
-const CLOSERS: Readonly<Record<string, Context>> = { '$((': '))', '$(': ')', '(': ')', '`': '`', '"': '"', "'": "'" };
+const CLOSERS: Readonly<Record<string, QuotingContext>> = {
+  '$((': '))',
+  '$(': ')',
+  '(': ')',
+  '`': '`',
+  '"': '"',
+  "'": "'",
+};
 /** In these contexts the shell reads text or numbers, so there is no comment, keyword or redirection. */
-const WITHOUT_COMMANDS: readonly Context[] = ["'", '"', HERE_DOCUMENT_END, '))'];
+const WITHOUT_COMMANDS: readonly QuotingContext[] = ["'", '"', HERE_DOCUMENT_END, '))'];
 
 /** A marker with the backslash before it, an escape, an operator of several characters, or any one character. */
 const TOKEN = /^(\\?\0\d+\0|\\.|\$\(\(|\$\(|<<<|.)/s;
@@ -40,11 +47,11 @@ class Walk {
   private isAtWordStart = true;
   private readonly replacer: Replacer;
   /** The open constructs, with the innermost last. */
-  private readonly contexts: Context[];
+  private readonly contexts: QuotingContext[];
   /** The here-documents whose operator has been read. Their bodies follow the end of the line, in this order. */
   private readonly pendingDocuments: HereDocument[] = [];
 
-  constructor(script: string, replacer: Replacer, contexts: Context[]) {
+  constructor(script: string, replacer: Replacer, contexts: QuotingContext[]) {
     this.unread = script;
     this.replacer = replacer;
     this.contexts = contexts;
@@ -80,7 +87,7 @@ class Walk {
   }
 
   /** Reads a here-document's operator or body, a comment, or the keyword `case`. Returns false if none of them begins here. */
-  private readCommandSyntax(token: string, context: Context): boolean {
+  private readCommandSyntax(token: string, context: QuotingContext): boolean {
     const operator = HERE_DOCUMENT_OPERATOR.exec(this.unread);
     const [pending] = this.pendingDocuments;
     if (operator !== null) this.readDocumentOperator(operator);

@@ -9,8 +9,8 @@
  */
 import { statSync } from 'node:fs';
 import { delimiter, join, normalize } from 'node:path';
-import { ASSIGNMENT, type Invocation, invocationOf, isHarmless, passesTextOn } from './invocations.ts';
-import { indexesIn } from './markers.ts';
+import { ASSIGNMENT, type Invocation, invocationOf, neverStartsShell, passesTextOn } from './invocations.ts';
+import { markerIndexesIn } from './markers.ts';
 import { simpleCommandsOf } from './simple-commands.ts';
 
 export interface SecondShells {
@@ -23,10 +23,10 @@ export interface SecondShells {
 export function secondShellsIn(script: string): SecondShells {
   const commands = invocationsIn(script);
   const hasComputedScript = anyRunsComputedText(commands);
-  const isAllHarmless = commands.every(({ program }) => isHarmless(program) || passesTextOn(program));
+  const isAllHarmless = commands.every(({ program }) => neverStartsShell(program) || passesTextOn(program));
   const atRisk = commands.flatMap((command) => {
     /** The output of a harmless program may be piped into one that is not. */
-    const mayReachShell = !isAllHarmless && (!isHarmless(command.program) || command.isPiped);
+    const mayReachShell = !isAllHarmless && (!neverStartsShell(command.program) || command.isPiped);
     return [
       ...(mayReachShell ? valuesInMakeVariables(command) : []),
       ...(hasComputedScript ? valuesPassedOn(command) : []),
@@ -58,7 +58,7 @@ const MAKE = /(^|\/)g?make$/;
 /** Rule 1: make pastes its variables into the commands of its recipes, so the value in `make pay ORDER={x}` is at risk. */
 function valuesInMakeVariables({ otherWords }: Invocation): readonly number[] {
   const runsMake = otherWords.some((word) => MAKE.test(word));
-  return runsMake ? otherWords.filter((word) => ASSIGNMENT.test(word)).flatMap(indexesIn) : [];
+  return runsMake ? otherWords.filter((word) => ASSIGNMENT.test(word)).flatMap(markerIndexesIn) : [];
 }
 
 /**
@@ -69,7 +69,7 @@ function valuesPassedOn(command: Invocation): readonly number[] {
   const { program, otherWords, inputs, isPiped, isSubstituted } = command;
   const passesAllWordsOn = passesTextOn(program) || isPiped || isSubstituted || runsComputedText(command);
   const words = passesAllWordsOn ? otherWords : otherWords.filter((word) => ASSIGNMENT.test(word));
-  return [...words, ...inputs].flatMap(indexesIn);
+  return [...words, ...inputs].flatMap(markerIndexesIn);
 }
 
 /**
@@ -90,13 +90,13 @@ const SQL = /^\s*(?:select|insert|update|delete|with|create|call)\s/i;
 const POSSIBLE_PROGRAM = /(?<=^|[\n;&|({"'`=!])\s*(?:\w+=\S*\s+)*([\w$./:~-]+)(?=[\s<>;|])/g;
 
 function valuesInCommandLikeText(text: string, wordBefore = ''): readonly number[] {
-  const values = indexesIn(text);
+  const values = markerIndexesIn(text);
   if (values.length === 0) return [];
   /** The option is the word before, or the part before `=` as in `--cmd=pay {x}`. */
   const followsOption = COMMAND_OPTION.test(wordBefore) || COMMAND_OPTION.test(/^[^=]*(?==)/.exec(text)?.[0] ?? '');
   if (followsOption && /\s/.test(text) && !SQL.test(text)) return values;
   const start = [...text.matchAll(POSSIBLE_PROGRAM)].find(([, word = '']) => namesCommand(word));
-  return start === undefined ? [] : indexesIn(text.slice(start.index));
+  return start === undefined ? [] : markerIndexesIn(text.slice(start.index));
 }
 
 /** Commands that are no file on the PATH. */

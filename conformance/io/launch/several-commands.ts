@@ -10,7 +10,7 @@
  * | `run "$(date) a;b"` | `run "$(date) a;b"` | true   |
  */
 
-import { anyOf } from './any-of.ts';
+import { patternAlternatives } from './any-of.ts';
 
 const SEPARATOR = /[;&|\n]/;
 /**
@@ -29,14 +29,17 @@ const FLAT_VARIABLE = /\$\{(?:[^}'"`\\$]*|\w+\+"\$\w+")\}/;
 const BARE_DOLLAR = /\$(?![({])/;
 const LITERAL_CHARACTER = /[^"\\$`]/;
 /** A string whose closing quote is certain, as in `"port ${PORT:-80}"`. Not `"$(date)"`, since a substitution may hold further quotes. */
-const FLAT_DOUBLE_QUOTED = new RegExp(`"(?:${anyOf(ESCAPE, FLAT_VARIABLE, BARE_DOLLAR, LITERAL_CHARACTER)})*"`, 's');
+const FLAT_DOUBLE_QUOTED = new RegExp(
+  `"(?:${patternAlternatives(ESCAPE, FLAT_VARIABLE, BARE_DOLLAR, LITERAL_CHARACTER)})*"`,
+  's',
+);
 
 /** All the text from any other double quote, from bash's `$'` or from a comment on. It is not known which parts of it are quoted. */
-const UNCERTAIN_TAIL = new RegExp(`(?:${anyOf(/"/, /\$'/, COMMENT)}).*`, 's');
+const UNCERTAIN_TAIL = new RegExp(`(?:${patternAlternatives(/"/, /\$'/, COMMENT)}).*`, 's');
 
 /** Matches a piece that is certainly quoted, or the uncertain tail, which is then group 1. */
 const QUOTED_OR_TAIL = new RegExp(
-  `${anyOf(ESCAPE, SINGLE_QUOTED, FLAT_DOUBLE_QUOTED)}|(${UNCERTAIN_TAIL.source})`,
+  `${patternAlternatives(ESCAPE, SINGLE_QUOTED, FLAT_DOUBLE_QUOTED)}|(${UNCERTAIN_TAIL.source})`,
   'gs',
 );
 /** Matches an escape, or a comment, which is then group 1. A backslash in a comment escapes nothing. */

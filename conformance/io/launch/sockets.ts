@@ -5,7 +5,7 @@
 import { readdirSync, readlinkSync } from 'node:fs';
 import { SocketAddress } from 'node:net';
 import type { Address } from '../address.ts';
-import { attempt, procFile, withDescendants } from './tree.ts';
+import { readProcFile, undefinedIfThrows, withDescendants } from './tree.ts';
 
 /** The columns of `/proc/PID/net/tcp`, and two of the states that it shows. */
 const [LOCAL_ADDRESS, REMOTE_ADDRESS, STATE, INODE] = [1, 2, 3, 9];
@@ -26,12 +26,14 @@ const socketName = (inode = ''): string => `socket:[${inode}]`;
 
 /** The names of the sockets that the process has open, such as `socket:[8812]`. */
 export const socketsOf = (pid: number): readonly string[] =>
-  (attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? [])
-    .map((descriptor) => attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) ?? '')
+  (undefinedIfThrows(() => readdirSync(`/proc/${pid}/fd`)) ?? [])
+    .map((descriptor) => undefinedIfThrows(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) ?? '')
     .filter((name) => name.startsWith('socket:'));
 
 const tcpRowsOf = (pid: number): readonly (readonly string[])[] =>
-  ['tcp', 'tcp6'].flatMap((table) => procFile(`${pid}/net/${table}`).split('\n')).map((row) => row.trim().split(/ +/));
+  ['tcp', 'tcp6']
+    .flatMap((table) => readProcFile(`${pid}/net/${table}`).split('\n'))
+    .map((row) => row.trim().split(/ +/));
 
 const portOf = (address = ''): number => Number.parseInt(address.slice(address.indexOf(':') + 1), 16);
 
@@ -42,7 +44,7 @@ export function localServers(): readonly LocalServer[] {
     return row[STATE] === CONNECTED ? { at: portOf(row[REMOTE_ADDRESS]) } : [];
   });
   /** `readProcFile` gives one character for each byte, and a path may have letters of several bytes. */
-  const unixTable = Buffer.from(procFile(`${process.pid}/net/unix`), 'latin1').toString();
+  const unixTable = Buffer.from(readProcFile(`${process.pid}/net/unix`), 'latin1').toString();
   const onPaths = [...unixTable.matchAll(UNIX_LISTENER)].map(([, inode, at = '']) => ({
     at,
     socket: socketName(inode),
@@ -63,7 +65,7 @@ function hostOf(address = ''): string {
  * Unix sockets names none. It is undefined without `/proc`.
  */
 export function ownConnections(): ReadonlyMap<number, Address | 'unknown'> | undefined {
-  const unixTable = procFile(`${process.pid}/net/unix`);
+  const unixTable = readProcFile(`${process.pid}/net/unix`);
   if (unixTable === '') return undefined;
   const rows = tcpRowsOf(process.pid).filter((row) => /^\d+:$/.test(row[0] ?? ''));
   const listening = new Set(rows.filter((row) => row[STATE] === LISTENING).map((row) => portOf(row[LOCAL_ADDRESS])));

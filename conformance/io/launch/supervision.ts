@@ -17,7 +17,7 @@ export interface Supervision {
 }
 
 /** The supervision of each data folder that has one, by the folder's path. */
-export const SUPERVISIONS = new Map<string, Supervision>();
+export const SUPERVISION_BY_DATA_DIR = new Map<string, Supervision>();
 
 /** A fence around each command that has its name in the variable FINALITY_FENCE. See `conformance/harness/fence/`. */
 export interface CommandFence {

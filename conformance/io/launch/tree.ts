@@ -8,84 +8,86 @@ import { randomInt } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** A tag is the value of that limit, in KiB. */
-export type Tag = number;
+export type ProcessTag = number;
 
 /** The most rounds of killing. A process may start another while it is being killed, and one that never stops doing so is given up on. */
 const MAX_ROUNDS = 20;
 /** Up to this many process numbers are tried one by one, which is faster than listing all processes. */
 const FEW_PIDS = 64;
 
-export const newTag = (): Tag => 2 ** 40 + randomInt(2 ** 40);
+export const newProcessTag = (): ProcessTag => 2 ** 40 + randomInt(2 ** 40);
 
 /** What a shell runs first, so that it and its descendants carry the tag. */
-export const tagging = (tag: Tag): string =>
+export const shellPrefixSettingTag = (tag: ProcessTag): string =>
   process.platform === 'linux' ? `ulimit -S -m ${tag} 2>/dev/null || export FINALITY_TAG=${tag}; ` : '';
 
 /** The running processes from `firstPid` on that have a wanted tag, and their children, whose limits `su` may have reset. */
-export function findTree(isWanted: (tag: Tag) => boolean, firstPid = 1): readonly number[] {
-  const tagged = pidsFrom(firstPid).filter((pid) => isWanted(tagOf(pid)));
+export function findTaggedProcesses(isWanted: (tag: ProcessTag) => boolean, firstPid = 1): readonly number[] {
+  const tagged = pidsStartedSince(firstPid).filter((pid) => isWanted(tagOf(pid)));
   return [...new Set(tagged.flatMap(withDescendants))].filter(isNoZombie);
 }
 
-const isNoZombie = (pid: number): boolean => !/\) Z /.test(procFile(`${pid}/stat`));
+const isNoZombie = (pid: number): boolean => !/\) Z /.test(readProcFile(`${pid}/stat`));
 
 /** Counts the process and its running descendants. */
 export const countProcesses = (pid: number): number => withDescendants(pid).filter(isNoZombie).length;
 
 /** Sends SIGKILL to `foundFirst`, and then to what `find` returns, until it returns nothing new. */
-export function killFound(find: () => readonly number[], foundFirst = find()): void {
+export function killUntilNoneFound(find: () => readonly number[], foundFirst = find()): void {
   const killed = new Set([process.pid]);
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const found = (round === 0 ? foundFirst : find()).filter((pid) => !killed.has(pid));
     if (found.length === 0) return;
     for (const pid of found) {
       killed.add(pid);
-      signal(pid, 'SIGKILL');
+      signalIgnoringErrors(pid, 'SIGKILL');
     }
   }
 }
 
 /** Sends a signal, and ignores any error. A negative `pid` names a process group. */
-export const signal = (pid: number, name: NodeJS.Signals): void => void attempt(() => process.kill(pid, name));
+export const signalIgnoringErrors = (pid: number, name: NodeJS.Signals): void =>
+  void undefinedIfThrows(() => process.kill(pid, name));
 
 /** The numbers of the processes that were started since `first`. They are given out in order, until they wrap around. */
-export function pidsFrom(first: number): readonly number[] {
+export function pidsStartedSince(first: number): readonly number[] {
   /** The fifth field is the pid that was given out last. If that is below `first`, the numbers have wrapped around. */
-  const latest = Number(procFile('loadavg').split(' ')[4]);
+  const latest = Number(readProcFile('loadavg').split(' ')[4]);
   if (latest >= first && latest - first < FEW_PIDS)
     return Array.from({ length: latest - first + 1 }, (_, index) => first + index).filter((pid) =>
       existsSync(`/proc/${pid}`),
     );
-  return (attempt(() => readdirSync('/proc')) ?? [])
+  return (undefinedIfThrows(() => readdirSync('/proc')) ?? [])
     .map(Number)
     .filter((pid) => pid >= first || (latest < first && pid <= latest));
 }
 
-function tagOf(pid: number): Tag {
-  const [, soft, hard] = /^Max resident set +(\d+) +(\w+)/m.exec(procFile(`${pid}/limits`)) ?? [];
+function tagOf(pid: number): ProcessTag {
+  const [, soft, hard] = /^Max resident set +(\d+) +(\w+)/m.exec(readProcFile(`${pid}/limits`)) ?? [];
   const hasHardLimit = hard !== undefined && hard !== 'unlimited';
-  const inVariable = hasHardLimit ? /(?:^|\0)FINALITY_TAG=(\d+)/.exec(procFile(`${pid}/environ`))?.[1] : undefined;
+  const inVariable = hasHardLimit ? /(?:^|\0)FINALITY_TAG=(\d+)/.exec(readProcFile(`${pid}/environ`))?.[1] : undefined;
   return inVariable === undefined ? Number(soft) / 1024 : Number(inVariable);
 }
 
 /** Whether a thread of the process or of a descendant runs, or waits only for a processor or a disk. */
-export const isBusy = (pid: number): boolean => withDescendants(pid).some(hasBusyThread);
+export const isProcessTreeBusy = (pid: number): boolean => withDescendants(pid).some(hasBusyThread);
 
-const threadsOf = (pid: number): readonly string[] => attempt(() => readdirSync(`/proc/${pid}/task`)) ?? [];
+const threadsOf = (pid: number): readonly string[] => undefinedIfThrows(() => readdirSync(`/proc/${pid}/task`)) ?? [];
 
 const hasBusyThread = (pid: number): boolean =>
-  threadsOf(pid).some((thread) => /\) [RD] /.test(procFile(`${pid}/task/${thread}/stat`)));
+  threadsOf(pid).some((thread) => /\) [RD] /.test(readProcFile(`${pid}/task/${thread}/stat`)));
 
 export function withDescendants(pid: number): readonly number[] {
   const threads = threadsOf(pid);
-  const children = threads.flatMap((thread) => procFile(`${pid}/task/${thread}/children`).match(/\d+/g) ?? []);
+  const children = threads.flatMap((thread) => readProcFile(`${pid}/task/${thread}/children`).match(/\d+/g) ?? []);
   return [pid, ...children.map(Number).flatMap(withDescendants)];
 }
 
-export const procFile = (path: string): string => attempt(() => readFileSync(`/proc/${path}`, 'latin1')) ?? '';
+export const readProcFile = (path: string): string =>
+  undefinedIfThrows(() => readFileSync(`/proc/${path}`, 'latin1')) ?? '';
 
 /** Calls the function, and returns undefined after any error. The usual causes are that the file or the process is gone, or belongs to another user. */
-export function attempt<T>(act: () => T): T | undefined {
+export function undefinedIfThrows<T>(act: () => T): T | undefined {
   try {
     return act();
   } catch {

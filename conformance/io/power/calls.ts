@@ -10,7 +10,13 @@ import { LineReader } from '../lines.ts';
  * The supervisor waits for one byte in answer to each line. `hold` is only for a `FileChange`, and `resume` or `failChanges` then ends its wait. A thread is
  * held at a sync in another way: `disk.ts` sends no byte, so the whole supervisor waits until the cut.
  */
-export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r', failChanges: 'f', allowChanges: 'a' } as const;
+export const ANSWER_TO_SUPERVISOR = {
+  goOn: '\n',
+  hold: 'h',
+  resume: 'r',
+  failChanges: 'f',
+  allowChanges: 'a',
+} as const;
 
 /** The identity of a file or folder, written `DEVICE:INODE`. */
 export type InodeId = string;
@@ -63,7 +69,7 @@ export interface FileChange {
 }
 
 /** Hands over each line of a supervisor. Its socket does not keep the harness from ending. */
-export function readLines(socket: Socket, line: (text: string) => void): void {
+export function readSupervisorLines(socket: Socket, line: (text: string) => void): void {
   const lines = new LineReader({ onLine: line });
   socket.on('data', (chunk: Buffer) => lines.write(chunk));
   /** A supervisor that has ended cannot be answered; its end is told by `close`. */
@@ -74,7 +80,7 @@ export function readLines(socket: Socket, line: (text: string) => void): void {
 const fromHex = (hex = ''): string => Buffer.from(hex, 'hex').toString('latin1');
 
 /** A line is `KIND THREAD ARGUMENT…`, such as `resize 4711 3 2049:17 4096` (descriptor, inode, size). Names are in hexadecimal. */
-export function callIn(line: string): SupervisedCall | FileChange {
+export function parseSupervisorLine(line: string): SupervisedCall | FileChange {
   const [kind, number, ...words] = line.split(' ');
   const thread = Number(number);
   const [first = '', second = '', third, fourth] = words;

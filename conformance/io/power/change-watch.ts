@@ -5,12 +5,18 @@
  */
 import { realpathSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
-import { ANSWER, callIn, type FileChange, readLines, type SupervisedCall } from './calls.ts';
+import { SUPERVISION_BY_DATA_DIR, type Supervision } from '../launch/supervision.ts';
+import {
+  ANSWER_TO_SUPERVISOR,
+  type FileChange,
+  parseSupervisorLine,
+  readSupervisorLines,
+  type SupervisedCall,
+} from './calls.ts';
 import { Disk } from './disk.ts';
 
 /** A thread that waits before its change. The caller resumes it, or kills its process. */
-export interface Hold {
+export interface PausedFileChange {
   readonly change: FileChange;
   resume(): void;
   /** The change fails with an I/O error, and so does each further change of that program until the work has ended. */
@@ -29,7 +35,7 @@ export class ChangeWatch {
   constructor(folder: string, program: string) {
     this.folder = folder;
     const disk = Disk.at(folder);
-    if (disk === undefined) SUPERVISIONS.set(folder, this.supervisionBy(program));
+    if (disk === undefined) SUPERVISION_BY_DATA_DIR.set(folder, this.supervisionBy(program));
     else disk.changes = this;
   }
 
@@ -40,7 +46,7 @@ export class ChangeWatch {
 
   /** The byte that answers a line of the supervisor at the other end of `socket`. */
   answerTo(change: FileChange, socket: Socket): string {
-    return this.letsPass(change, socket) ? ANSWER.goOn : ANSWER.hold;
+    return this.letsPass(change, socket) ? ANSWER_TO_SUPERVISOR.goOn : ANSWER_TO_SUPERVISOR.hold;
   }
 
   /** The changes that are made while the work runs. */
@@ -55,18 +61,18 @@ export class ChangeWatch {
   }
 
   /** Holds the thread of the `nth` change from now on, counted from 1. Undefined if the work ends before that change. */
-  holdBefore(nth: number, work: Promise<unknown>): Promise<Hold | undefined> {
+  holdBefore(nth: number, work: Promise<unknown>): Promise<PausedFileChange | undefined> {
     let count = 0;
-    const holding = new Promise<Hold>((resolve) => {
+    const holding = new Promise<PausedFileChange>((resolve) => {
       this.letsPass = (change, socket) => {
         if (++count !== nth) return true;
         const send = (byte: string): void => void (socket.writable && socket.write(byte));
-        const allowChanges = (): void => send(ANSWER.allowChanges);
+        const allowChanges = (): void => send(ANSWER_TO_SUPERVISOR.allowChanges);
         resolve({
           change,
-          resume: () => send(ANSWER.resume),
+          resume: () => send(ANSWER_TO_SUPERVISOR.resume),
           fail() {
-            send(ANSWER.failChanges);
+            send(ANSWER_TO_SUPERVISOR.failChanges);
             work.then(allowChanges, allowChanges);
           },
         });
@@ -79,7 +85,7 @@ export class ChangeWatch {
   /** Later processes are not watched. */
   close(): void {
     const disk = Disk.at(this.folder);
-    if (disk === undefined) SUPERVISIONS.delete(this.folder);
+    if (disk === undefined) SUPERVISION_BY_DATA_DIR.delete(this.folder);
     else disk.changes = undefined;
   }
 
@@ -89,13 +95,14 @@ export class ChangeWatch {
 
   private supervisionBy(program: string): Supervision {
     const answer = (call: SupervisedCall | FileChange, socket: Socket): void => {
-      if (socket.writable) socket.write(call.kind === 'change' ? this.answerTo(call, socket) : ANSWER.goOn);
+      if (socket.writable)
+        socket.write(call.kind === 'change' ? this.answerTo(call, socket) : ANSWER_TO_SUPERVISOR.goOn);
     };
     return {
       program,
       options: () => [...this.options, '--only-changes'],
       beforeStart: () => {},
-      attach: (socket) => readLines(socket, (line) => answer(callIn(line), socket)),
+      attach: (socket) => readSupervisorLines(socket, (line) => answer(parseSupervisorLine(line), socket)),
     };
   }
 }

@@ -7,16 +7,22 @@ import { copyFileSync, readdirSync, realpathSync, renameSync, rmSync, statSync }
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { within } from '../clock.ts';
-import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
-import { pidsFrom } from '../launch/tree.ts';
+import { SUPERVISION_BY_DATA_DIR, type Supervision } from '../launch/supervision.ts';
+import { pidsStartedSince } from '../launch/tree.ts';
 import { mountPointIn } from '../mounts.ts';
 import { setImmediate } from '../timers.ts';
 import { bootIdFile } from './boot-id.ts';
-import { ANSWER, callIn, type FileChange, readLines, type SupervisedCall } from './calls.ts';
+import {
+  ANSWER_TO_SUPERVISOR,
+  type FileChange,
+  parseSupervisorLine,
+  readSupervisorLines,
+  type SupervisedCall,
+} from './calls.ts';
 import { pathsIn } from './durable-names.ts';
-import { readable } from './inodes.ts';
-import { type Loss, type LossPlan, remainsOf, shapeOf } from './losses.ts';
-import { CannotRollBack, openFilesIn, refuseOpenFiles, refuseOutsiders } from './outsiders.ts';
+import { nameAsUtf8 } from './inodes.ts';
+import { folderAfterCut, type Loss, type LossPlan, pathWithoutNumbers } from './losses.ts';
+import { CannotRollBack, openFilesIn, throwIfNamesChangedUnsupervised, throwIfOpenForWriting } from './outsiders.ts';
 import { rollBack } from './rollback.ts';
 import { WatchedFolder } from './watched-folder.ts';
 
@@ -62,7 +68,7 @@ const ENDING_MS = 5_000;
 function impliedNameIn({ names, root }: WatchedFolder): string | undefined {
   const implied = new Set(names.impliedInodes);
   const [path] = pathsIn(names.live, root.id).find(([, id]) => implied.has(id)) ?? [];
-  return path === undefined ? undefined : shapeOf(readable(path));
+  return path === undefined ? undefined : pathWithoutNumbers(nameAsUtf8(path));
 }
 
 export class Disk implements Supervision {
@@ -103,11 +109,11 @@ export class Disk implements Supervision {
     if (readdirSync(folder).length > 0) throw new RangeError(`${folder} is not empty, so it is not ours to roll back`);
     this.folder = folder;
     this.program = program;
-    SUPERVISIONS.set(folder, this);
+    SUPERVISION_BY_DATA_DIR.set(folder, this);
   }
 
   static at(folder: string): Disk | undefined {
-    const supervision = SUPERVISIONS.get(folder);
+    const supervision = SUPERVISION_BY_DATA_DIR.get(folder);
     return supervision instanceof Disk ? supervision : undefined;
   }
 
@@ -137,21 +143,21 @@ export class Disk implements Supervision {
     const queryBegan = isQuery ? this.now : undefined;
     const answer = (text: string): void => {
       if (!socket.writable) return;
-      const call = this.orDoubt(() => callIn(text));
+      const call = this.orDoubt(() => parseSupervisorLine(text));
       if (call?.kind === 'change') {
-        socket.write(this.changes?.answerTo(call, socket) ?? ANSWER.goOn);
+        socket.write(this.changes?.answerTo(call, socket) ?? ANSWER_TO_SUPERVISOR.goOn);
         return;
       }
       /** A call that cannot be read or followed leaves a doubt, and goes on. */
       const decision = call && this.orDoubt(() => this.handleCall(call, queryBegan));
-      if (decision !== 'hold') socket.write(ANSWER.goOn);
+      if (decision !== 'hold') socket.write(ANSWER_TO_SUPERVISOR.goOn);
     };
     /** The supervisor sends no other line meanwhile. Two turns of the event loop include one look at every pipe. */
     const line = (text: string): void => {
       if (this.isCutDue === undefined) answer(text);
       else setImmediate(() => setImmediate(answer, text));
     };
-    readLines(socket, line);
+    readSupervisorLines(socket, line);
     const closed = new Promise<true>((resolve) => socket.once('close', () => resolve(true)));
     this.supervisors.set(socket, closed);
     void closed.then(() => this.supervisors.delete(socket));
@@ -180,11 +186,11 @@ export class Disk implements Supervision {
   async cut(plan: LossPlan = {}): Promise<readonly Loss[]> {
     await this.kill();
     const losses = this.finish((watched) => {
-      refuseOpenFiles(
+      throwIfOpenForWriting(
         watched.path,
-        pidsFrom(1).filter((pid) => pid !== process.pid),
+        pidsStartedSince(1).filter((pid) => pid !== process.pid),
       );
-      const remains = remainsOf(watched, plan);
+      const remains = folderAfterCut(watched, plan);
       rollBack(watched, remains);
       this.cuts++;
       return remains.losses;
@@ -198,7 +204,7 @@ export class Disk implements Supervision {
    * A lock that this process keeps would outlive each cut, and SQLite, for one, then skips its recovery. So each file that this process has
    * open is replaced by a copy. Returns whether there was such a file, whose handles show nothing new from then on.
    */
-  async startOver(): Promise<{ readonly hasStaleHandles: boolean }> {
+  async turnOffKeepingData(): Promise<{ readonly hasStaleHandles: boolean }> {
     this.watched?.close();
     this.watched = undefined;
     this.use.doubt = undefined;
@@ -214,7 +220,7 @@ export class Disk implements Supervision {
 
   /** Kills every supervised process, and leaves the folder as it is. */
   async close(): Promise<void> {
-    SUPERVISIONS.delete(this.folder);
+    SUPERVISION_BY_DATA_DIR.delete(this.folder);
     await this.kill();
     this.noteImpliedName();
     this.finish(() => undefined);
@@ -230,7 +236,7 @@ export class Disk implements Supervision {
 
   private noteImpliedName(): void {
     this.orDoubt(() => {
-      this.watched?.reconcile();
+      this.watched?.applyCallsInFlight();
       this.use.impliedName ??= this.watched && impliedNameIn(this.watched);
     });
   }
@@ -241,13 +247,13 @@ export class Disk implements Supervision {
     if (watched === undefined) return undefined;
     this.watched = undefined;
     const result = this.orDoubt(() => {
-      watched.reconcile();
+      watched.applyCallsInFlight();
       use.isUsed ||= watched.isUsed;
       for (const { path, isSynced } of watched.registry.writtenOutside)
         use.outside.set(path, isSynced || use.outside.get(path) === true);
       use.doubt ??= watched.doubt;
       if (use.doubt !== undefined) return undefined;
-      refuseOutsiders(watched);
+      throwIfNamesChangedUnsupervised(watched);
       return work(watched);
     });
     watched.close();
@@ -266,7 +272,7 @@ export class Disk implements Supervision {
     if (synced !== undefined && this.isCutDue?.() === true) return 'hold';
     const isQuerySyncingWritesOfTarget =
       call.kind === 'sync' && queryBegan !== undefined && watched.wasUnsyncedAt(queryBegan, call.inode);
-    if (isQuerySyncingWritesOfTarget) use.syncedByQuery ??= synced && shapeOf(readable(synced.path));
+    if (isQuerySyncingWritesOfTarget) use.syncedByQuery ??= synced && pathWithoutNumbers(nameAsUtf8(synced.path));
     const heldAt = synced && this.atSync?.({ ...synced, isWrite: call.kind === 'sync-write' });
     /** Either way the thread waits before the real sync. The two sides differ only in whether the model counts the sync as done. */
     if (heldAt !== 'before') watched.record(call);

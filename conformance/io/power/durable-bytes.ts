@@ -19,9 +19,9 @@ export interface FileState {
 }
 
 /** Chooses a number from 0 to `count` - 1. */
-export type Pick = (count: number) => number;
+export type RandomPick = (count: number) => number;
 
-export const synced = (content: Buffer): FileState => ({
+export const fullySyncedState = (content: Buffer): FileState => ({
   durable: content,
   leastSize: content.length,
   isExtended: false,
@@ -36,7 +36,7 @@ export function withSyncedRange(file: FileState, size: number, from: Range['from
   /** A log of 100 MB may get a synchronous write for each commit, so it is changed in place. */
   const content = keepsSize ? file.durable : resized(file.durable.subarray(0, file.leastSize), size);
   if (from < size) copyDiffering(bytes, content, from);
-  return synced(content);
+  return fullySyncedState(content);
 }
 
 /** One in this many torn cuts leaves the file with its durable size. A cut is *torn* if a part of the unsynced writes survives it. */
@@ -53,7 +53,7 @@ const OLD_END_ONE_IN = 4;
  *
  * The new end of appended bytes may also lie inside a block. The order of the picks decides what a seed leaves, so it must stay.
  */
-export function tornContent({ durable, leastSize, isExtended }: FileState, live: Buffer, pick: Pick): Buffer {
+export function tornContent({ durable, leastSize, isExtended }: FileState, live: Buffer, pick: RandomPick): Buffer {
   /** Up to here the file has existed all the time, so a write has replaced durable bytes. */
   const overwritten = Math.min(leastSize, durable.length, live.length);
   const hasNewEnd = pick(OLD_END_ONE_IN) > 0;

@@ -11,7 +11,7 @@ import type { FolderEntry, InodeId } from './calls.ts';
 export type Tree = ReadonlyMap<InodeId, ReadonlyMap<string, InodeId>>;
 type GrowingTree = Map<InodeId, Map<string, InodeId>>;
 
-export interface Binding extends FolderEntry {
+export interface NameBinding extends FolderEntry {
   /** The inodes that the name has led to before and after the change. Undefined means that there was, or is, no such name. */
   readonly before: InodeId | undefined;
   readonly after: InodeId | undefined;
@@ -19,17 +19,17 @@ export interface Binding extends FolderEntry {
 
 /** What happens as one: a creation, a removal, or both halves of a rename. */
 export interface DirectoryChange {
-  readonly bindings: readonly Binding[];
+  readonly bindings: readonly NameBinding[];
   /** When it was seen, by the caller's count. */
   readonly at: number;
   /** The inodes that got their first name. */
   readonly created: readonly InodeId[];
 }
 
-const inodesOf = ({ before, after }: Binding): readonly InodeId[] => [before ?? [], after ?? []].flat();
+const inodesOf = ({ before, after }: NameBinding): readonly InodeId[] => [before ?? [], after ?? []].flat();
 const keyOf = ({ folder, name }: FolderEntry): string => `${folder}/${name}`;
 
-function bind(tree: GrowingTree, { folder, name, after }: Binding): void {
+function bind(tree: GrowingTree, { folder, name, after }: NameBinding): void {
   const names = tree.get(folder) ?? new Map<string, InodeId>();
   tree.set(folder, names);
   if (after === undefined) names.delete(name);
@@ -37,10 +37,10 @@ function bind(tree: GrowingTree, { folder, name, after }: Binding): void {
 }
 
 /** Bindings that share an inode belong to one change. */
-function grouped(bindings: readonly Binding[]): readonly (readonly Binding[])[] {
-  let groups: (readonly Binding[])[] = [];
+function grouped(bindings: readonly NameBinding[]): readonly (readonly NameBinding[])[] {
+  let groups: (readonly NameBinding[])[] = [];
   for (const binding of bindings) {
-    const isRelated = (group: readonly Binding[]): boolean =>
+    const isRelated = (group: readonly NameBinding[]): boolean =>
       group.flatMap(inodesOf).some((inode) => inodesOf(binding).includes(inode));
     groups = [...groups.filter((group) => !isRelated(group)), [...groups.filter(isRelated).flat(), binding]];
   }
@@ -53,7 +53,7 @@ export class DurableNames {
   private readonly named = new Set<InodeId>();
   private changes: DirectoryChange[] = [];
   /** The new names that are durable only by the sync of a file, since their folder was not synced. */
-  private readonly implied = new Map<string, Binding>();
+  private readonly implied = new Map<string, NameBinding>();
 
   get live(): Tree {
     return this.current;
@@ -77,7 +77,7 @@ export class DurableNames {
   }
 
   /** Takes note of what these names lead to now. */
-  observe(entries: readonly (FolderEntry & Pick<Binding, 'after'>)[], at: number): void {
+  observe(entries: readonly (FolderEntry & Pick<NameBinding, 'after'>)[], at: number): void {
     const differing = entries
       .map((entry) => ({ ...entry, before: this.current.get(entry.folder)?.get(entry.name) }))
       .filter(({ before, after }) => before !== after);

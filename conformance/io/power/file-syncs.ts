@@ -6,7 +6,7 @@
  *   model      `beginSync`    `beforeWrite` saves "a"   `endSync` makes "a" durable, and not "ab"
  */
 import type { InodeId, Range } from './calls.ts';
-import { type FileState, synced, withSyncedRange } from './durable-bytes.ts';
+import { type FileState, fullySyncedState, withSyncedRange } from './durable-bytes.ts';
 import type { DurableNames } from './durable-names.ts';
 import type { CallOnInode, InodeRegistry, WatchedFile } from './inode-registry.ts';
 import { contentOf, sizeOf } from './inodes.ts';
@@ -44,7 +44,7 @@ export class FileSyncs {
     file.state = withSize(file.state);
     for (const waiting of this.waitingSyncs.values()) {
       if (waiting.file !== file) continue;
-      waiting.outcome ??= { state: synced(contentOf(file.inode)), unsyncedSince: now };
+      waiting.outcome ??= { state: fullySyncedState(contentOf(file.inode)), unsyncedSince: now };
       waiting.outcome.state = withSize(waiting.outcome.state);
     }
     file.isWritten = true;
@@ -72,11 +72,11 @@ export class FileSyncs {
   /** Makes all that a file or a folder holds now durable. */
   syncWhole(id: InodeId, now: number): void {
     const file = this.registry.files.get(id);
-    const outside = this.registry.elsewhere.get(id);
+    const outside = this.registry.filesOutside.get(id);
     if (outside !== undefined) outside.isSynced = true;
     if (file !== undefined) {
       /** If no supervised process has written the file, its old bytes are kept, so that a cut notices a write of another process. */
-      if (file.isWritten) file.state = synced(contentOf(file.inode, 0, undefined, file.state.durable));
+      if (file.isWritten) file.state = fullySyncedState(contentOf(file.inode, 0, undefined, file.state.durable));
       /** A mapped file may be written at any moment, without a call. */
       file.unsyncedSince = file.isMapped ? now : undefined;
       this.forgetOutcomes(file);

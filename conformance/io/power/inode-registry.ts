@@ -8,22 +8,22 @@
  * - `filesOutside` has the files outside the folder that were written to. So a new file there is in all three.
  */
 import { existsSync, readlinkSync } from 'node:fs';
-import { attempt } from '../launch/tree.ts';
+import { undefinedIfThrows } from '../launch/tree.ts';
 import type { FolderEntry, InodeId, SupervisedCall } from './calls.ts';
-import { type FileState, synced } from './durable-bytes.ts';
+import { type FileState, fullySyncedState } from './durable-bytes.ts';
 import type { DurableNames } from './durable-names.ts';
 import {
   contentOf,
   type Inode,
   idAt,
   idIn,
+  nameAsUtf8,
   namesIn,
-  pathTo,
   pinEntry,
   pinOpenFile,
-  readable,
-  release,
+  procPathOfInode,
   sizeOf,
+  unpinInode,
 } from './inodes.ts';
 
 export interface WatchedFile {
@@ -62,7 +62,7 @@ const KERNEL_FILE = /^\/(proc|sys|dev)\//;
 export class InodeRegistry {
   readonly inodes = new Map<InodeId, Inode>();
   readonly files = new Map<InodeId, WatchedFile>();
-  readonly elsewhere = new Map<InodeId, OutsideFile>();
+  readonly filesOutside = new Map<InodeId, OutsideFile>();
   /** What was moved into the folder while it was not in `inodes`. A new file that the target wrote elsewhere is in `inodes` by then. */
   readonly movedIn = new Set<InodeId>();
   private readonly owner: Owner;
@@ -75,22 +75,24 @@ export class InodeRegistry {
   /** For the report: the files of `filesOutside`, and those that were written in the folder and then moved out, if they still exist. */
   get writtenOutside(): readonly OutsideFile[] {
     const movedOut = [...this.files]
-      .filter(([id, { inode, isWritten }]) => isWritten && !this.elsewhere.has(id) && this.pathOf(inode) === undefined)
-      .map(([, { inode }]) => ({ path: readlinkSync(pathTo(inode)), isSynced: false }));
-    const writtenElsewhere = [...this.elsewhere].map(([id, file]) => this.withPresentPath(id, file));
+      .filter(
+        ([id, { inode, isWritten }]) => isWritten && !this.filesOutside.has(id) && this.pathOf(inode) === undefined,
+      )
+      .map(([, { inode }]) => ({ path: readlinkSync(procPathOfInode(inode)), isSynced: false }));
+    const writtenElsewhere = [...this.filesOutside].map(([id, file]) => this.withPresentPath(id, file));
     return [...writtenElsewhere, ...movedOut].filter(({ path }) => !KERNEL_FILE.test(path) && existsSync(path));
   }
 
   /** A pinned file is found also after a rename. */
   private withPresentPath(id: InodeId, file: OutsideFile): OutsideFile {
     const pinned = this.inodes.get(id);
-    return pinned === undefined ? file : { ...file, path: readlinkSync(pathTo(pinned)) };
+    return pinned === undefined ? file : { ...file, path: readlinkSync(procPathOfInode(pinned)) };
   }
 
   /** The path relative to the folder; undefined if the inode is elsewhere. */
   pathOf(inode: Inode): string | undefined {
     const folder = this.owner.path;
-    const path = `${readlinkSync(pathTo(inode)).replace(DELETED, '')}/`;
+    const path = `${readlinkSync(procPathOfInode(inode)).replace(DELETED, '')}/`;
     return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1, -1) : undefined;
   }
 
@@ -102,13 +104,13 @@ export class InodeRegistry {
   track(inode: Inode): Inode {
     const known = this.inodes.get(inode.id);
     if (known !== undefined) {
-      release(inode);
+      unpinInode(inode);
       return known;
     }
     this.inodes.set(inode.id, inode);
     if (inode.kind === 'file') {
       this.filesSinceSweep++;
-      const state = synced(contentOf(inode));
+      const state = fullySyncedState(contentOf(inode));
       this.files.set(inode.id, { inode, state, isWritten: false, isMapped: false, unsyncedSince: undefined });
     }
     if (inode.kind === 'folder') {
@@ -125,26 +127,26 @@ export class InodeRegistry {
     if (known !== undefined) return known;
     const hasDescriptor = descriptor >= 0;
     /** Such a file was examined at its write, and a sync changes neither its place nor its size. */
-    const isSyncElsewhere = kind === 'sync' && this.elsewhere.has(id);
+    const isSyncElsewhere = kind === 'sync' && this.filesOutside.has(id);
     if (!hasDescriptor || isSyncElsewhere) return undefined;
     const inode = pinOpenFile(thread, descriptor);
     if (inode === undefined) return undefined;
     /** Another thread may have closed the descriptor, and opened something else under its number. */
     const isFileOfCall = inode.id === id && inode.kind === 'file';
-    const path = readlinkSync(pathTo(inode));
+    const path = readlinkSync(procPathOfInode(inode));
     const pathInFolder = this.pathOf(inode);
     if (isFileOfCall) {
       if (pathInFolder === undefined) this.noteElsewhere(id, path, kind);
       else this.doubtIfMounted(id, path, pathInFolder);
       if (sizeOf(inode) === 0) return this.track(inode);
     }
-    release(inode);
+    unpinInode(inode);
     return undefined;
   }
 
   /** A mapping does not count as a write, since libraries map files that they only read. */
   private noteElsewhere(id: InodeId, path: string, kind: CallOnInode['kind']): void {
-    if (kind !== 'map' && !this.elsewhere.has(id)) this.elsewhere.set(id, { path, isSynced: false });
+    if (kind !== 'map' && !this.filesOutside.has(id)) this.filesOutside.set(id, { path, isSynced: false });
   }
 
   /** A mount in a namespace of the target is not in our table of mounts, but the same path leads us to another file. */
@@ -160,14 +162,14 @@ export class InodeRegistry {
     const folder = this.inodes.get(folderId);
     const id = folder && idIn(folder, name);
     if (folder === undefined || id === undefined) return undefined;
-    const wasElsewhere = this.elsewhere.get(id);
-    this.elsewhere.delete(id);
+    const wasElsewhere = this.filesOutside.get(id);
+    this.filesOutside.delete(id);
     if (this.inodes.has(id)) return id;
     const inode = pinEntry(folder, name);
     if (inode === undefined) return undefined;
     if (inode.kind === 'file' && wasElsewhere?.isSynced === false && sizeOf(inode) > 0)
       this.owner.noteDoubt(
-        `${readable(name)} came into the folder from ${wasElsewhere.path}, where its writes were not followed`,
+        `${nameAsUtf8(name)} came into the folder from ${wasElsewhere.path}, where its writes were not followed`,
       );
     if (this.owner.isArriving({ folder: folderId, name })) this.movedIn.add(inode.id);
     return this.track(inode).id;
@@ -180,16 +182,16 @@ export class InodeRegistry {
     for (const id of this.owner.names.takeUnreachable()) {
       const inode = this.inodes.get(id);
       if (inode === undefined) continue;
-      const hasOtherName = !DELETED.test(attempt(() => readlinkSync(pathTo(inode))) ?? '');
+      const hasOtherName = !DELETED.test(undefinedIfThrows(() => readlinkSync(procPathOfInode(inode))) ?? '');
       if (hasOtherName || isBeingWritten(id)) continue;
-      release(inode);
+      unpinInode(inode);
       this.inodes.delete(id);
       this.files.delete(id);
     }
   }
 
   close(): void {
-    for (const inode of this.inodes.values()) release(inode);
+    for (const inode of this.inodes.values()) unpinInode(inode);
     this.inodes.clear();
   }
 }

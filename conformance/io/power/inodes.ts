@@ -14,7 +14,7 @@ import {
   readlinkSync,
   readSync,
 } from 'node:fs';
-import { attempt } from '../launch/tree.ts';
+import { undefinedIfThrows } from '../launch/tree.ts';
 import type { InodeId } from './calls.ts';
 import { copyDiffering } from './sparse.ts';
 
@@ -32,12 +32,12 @@ export interface Inode {
   readonly target?: Buffer;
 }
 
-export const bytesOf = (name: string): Buffer => Buffer.from(name, 'latin1');
-export const readable = (name: string): string => bytesOf(name).toString();
+export const bytesOfName = (name: string): Buffer => Buffer.from(name, 'latin1');
+export const nameAsUtf8 = (name: string): string => bytesOfName(name).toString();
 
 /** A path that leads to the inode itself, whatever has become of its names. */
-export const pathTo = ({ descriptor }: Inode): string => `/proc/self/fd/${descriptor}`;
-const pathIn = (folder: Inode, name: string): Buffer => bytesOf(`${pathTo(folder)}/${name}`);
+export const procPathOfInode = ({ descriptor }: Inode): string => `/proc/self/fd/${descriptor}`;
+const pathIn = (folder: Inode, name: string): Buffer => bytesOfName(`${procPathOfInode(folder)}/${name}`);
 
 export const idOf = ({ dev, ino }: BigIntStats): InodeId => `${dev}:${ino}`;
 
@@ -55,7 +55,7 @@ export function idAt(path: string | Buffer): InodeId | undefined {
 
 export const idIn = (folder: Inode, name: string): InodeId | undefined => idAt(pathIn(folder, name));
 
-export const namesIn = (folder: Inode): readonly string[] => readdirSync(pathTo(folder), 'latin1').sort();
+export const namesIn = (folder: Inode): readonly string[] => readdirSync(procPathOfInode(folder), 'latin1').sort();
 
 function opened(path: string | Buffer, flags: number): Inode | undefined {
   let descriptor: number;
@@ -67,7 +67,7 @@ function opened(path: string | Buffer, flags: number): Inode | undefined {
   }
   const status = fstatSync(descriptor, { bigint: true });
   const kind = kindOf(status);
-  const target = kind === 'link' ? attempt(() => readlinkSync(path, 'buffer')) : undefined;
+  const target = kind === 'link' ? undefinedIfThrows(() => readlinkSync(path, 'buffer')) : undefined;
   if (kind !== undefined) return { id: idOf(status), kind, descriptor, ...(target && { target }) };
   closeSync(descriptor);
   return undefined;
@@ -79,7 +79,7 @@ export const pinEntry = (folder: Inode, name: string): Inode | undefined => pinP
 export const pinOpenFile = (thread: number, descriptor: number): Inode | undefined =>
   opened(`/proc/${thread}/fd/${descriptor}`, 0);
 
-export const release = ({ descriptor }: Inode): void => closeSync(descriptor);
+export const unpinInode = ({ descriptor }: Inode): void => closeSync(descriptor);
 
 export const sizeOf = ({ descriptor }: Inode): number => fstatSync(descriptor).size;
 
@@ -89,7 +89,7 @@ export function contentOf(file: Inode, from = 0, length = Number.POSITIVE_INFINI
   if (size > MAX_FILE_BYTES) throw new RangeError('a file has more than 1 GiB');
   const wanted = Math.max(0, Math.min(length, size - from));
   const content = reused?.length === wanted ? reused : Buffer.alloc(wanted);
-  const descriptor = openSync(pathTo(file), 'r');
+  const descriptor = openSync(procPathOfInode(file), 'r');
   try {
     let filled = 0;
     for (let count = 1; count > 0 && filled < wanted; filled += count) {

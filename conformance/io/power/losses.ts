@@ -4,10 +4,10 @@
  */
 import { hash } from 'node:crypto';
 import type { InodeId } from './calls.ts';
-import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
-import { type Binding, type DirectoryChange, pathsIn, type Tree } from './durable-names.ts';
-import { contentOf, readable } from './inodes.ts';
-import { CannotRollBack, pathOfEntry, refuseFileOfOutsider } from './outsiders.ts';
+import { differingBytes, type RandomPick, tornContent } from './durable-bytes.ts';
+import { type DirectoryChange, type NameBinding, pathsIn, type Tree } from './durable-names.ts';
+import { contentOf, nameAsUtf8 } from './inodes.ts';
+import { CannotRollBack, pathOfEntry, throwIfWrittenUnsupervised } from './outsiders.ts';
 import type { WatchedFolder } from './watched-folder.ts';
 
 export interface LossPlan {
@@ -32,7 +32,7 @@ export interface Loss {
 }
 
 /** What the folder must hold after the cut. */
-export interface Remains {
+export interface FolderAfterCut {
   readonly tree: Tree;
   /** The files of that tree which differ from what they hold now. */
   readonly contents: ReadonlyMap<InodeId, Buffer>;
@@ -46,17 +46,17 @@ const SQLITE_SUFFIX = /-(wal|journal|shm)$/;
  * Each `subject` has its own sequence of choices. A choice is a share of its range, so a record that is a few bytes longer in a
  * replay is torn at about the same place.
  */
-function picker(seed: string, subject: string): Pick {
+function picker(seed: string, subject: string): RandomPick {
   let draws = 0;
   const share = () => hash('sha256', `${seed}\n${subject}\n${draws++}`, 'buffer').readUInt32BE() / 2 ** 32;
   return (count) => Math.floor(share() * count);
 }
 
 /** A path without the keys and numbers that differ from one run to the next: `wal/000017.log` has the shape `wal/#.log`. */
-export const shapeOf = (path: string): string => path.replace(/[0-9a-f][0-9a-f-]{7,}|\d+/g, '#');
+export const pathWithoutNumbers = (path: string): string => path.replace(/[0-9a-f][0-9a-f-]{7,}|\d+/g, '#');
 
 const isSpared = ({ spared }: LossPlan, path: string): boolean =>
-  spared !== undefined && shapeOf(path) === shapeOf(spared);
+  spared !== undefined && pathWithoutNumbers(path) === pathWithoutNumbers(spared);
 
 /** The paths of a tree, relative to the data folder. A file with several names is in `all` once for each. */
 interface Paths {
@@ -66,7 +66,7 @@ interface Paths {
 
 /** The folder as it is before the cut. `byId` also has the data folder itself. */
 function livePathsOf({ names, root }: WatchedFolder): Paths {
-  const all = pathsIn(names.live, root.id).map(([path, id]) => [readable(path), id] as const);
+  const all = pathsIn(names.live, root.id).map(([path, id]) => [nameAsUtf8(path), id] as const);
   return { all, byId: new Map([[root.id, ''], ...all.map(([path, id]) => [id, path] as const)]) };
 }
 
@@ -74,10 +74,10 @@ const pathsOfChange = (live: Paths, { bindings }: DirectoryChange): readonly str
   bindings.map(({ folder, name }) => pathOfEntry(live.byId.get(folder), name));
 
 /** All supervised processes must have ended. It throws `CannotRollBack` if the model cannot be trusted. */
-export function remainsOf(folder: WatchedFolder, plan: LossPlan): Remains {
+export function folderAfterCut(folder: WatchedFolder, plan: LossPlan): FolderAfterCut {
   const live = livePathsOf(folder);
   const { tree, lost } = survivingNames(folder, plan, live);
-  const survivingPathById = new Map(pathsIn(tree, folder.root.id).map(([path, id]) => [id, readable(path)]));
+  const survivingPathById = new Map(pathsIn(tree, folder.root.id).map(([path, id]) => [id, nameAsUtf8(path)]));
   const stranded = [...folder.registry.movedIn].find((id) => live.byId.has(id) && !survivingPathById.has(id));
   if (stranded !== undefined)
     throw new CannotRollBack(
@@ -91,7 +91,7 @@ export function remainsOf(folder: WatchedFolder, plan: LossPlan): Remains {
 function survivingNames({ names, registry }: WatchedFolder, plan: LossPlan, live: Paths) {
   const prefixLength = plan.seed === undefined ? 0 : picker(plan.seed, '')(names.unsynced.length + 1);
   /** The name is gone, and its inode now has a path outside. That half cannot be taken back, and a rename is never half done. */
-  const hasMovedOutside = ({ before, after }: Binding): boolean => {
+  const hasMovedOutside = ({ before, after }: NameBinding): boolean => {
     if (before === undefined || after !== undefined || live.byId.has(before)) return false;
     const inode = registry.inodes.get(before);
     return inode !== undefined && registry.pathOf(inode) === undefined;
@@ -110,7 +110,7 @@ function byteLosses(
   plan: LossPlan,
   live: Paths,
   survivingPathById: ReadonlyMap<InodeId, string>,
-): Omit<Remains, 'tree'> {
+): Omit<FolderAfterCut, 'tree'> {
   const { files } = folder.registry;
   const contents = new Map<InodeId, Buffer>();
   const losses: Loss[] = [];
@@ -124,8 +124,8 @@ function byteLosses(
     const { state } = file;
     const current = contentOf(file.inode);
     if (current.equals(state.durable)) continue;
-    refuseFileOfOutsider(file, path, live.all.filter(([, each]) => each === id).length);
-    const shape = shapeOf(path);
+    throwIfWrittenUnsupervised(file, path, live.all.filter(([, each]) => each === id).length);
+    const shape = pathWithoutNumbers(path);
     countOfShape.set(shape, (countOfShape.get(shape) ?? 0) + 1);
     if (isSpared(plan, path)) continue;
     const subject = `${shape} ${countOfShape.get(shape)}`;

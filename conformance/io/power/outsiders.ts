@@ -4,12 +4,12 @@
  */
 import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
 import { relative } from 'node:path';
-import { attempt, procFile } from '../launch/tree.ts';
+import { readProcFile, undefinedIfThrows } from '../launch/tree.ts';
 import { mountPointIn } from '../mounts.ts';
 import { deviceOf } from './calls.ts';
 import { pathsIn } from './durable-names.ts';
 import type { WatchedFile } from './inode-registry.ts';
-import { idAt, idIn, namesIn, readable } from './inodes.ts';
+import { idAt, idIn, nameAsUtf8, namesIn } from './inodes.ts';
 import type { WatchedFolder } from './watched-folder.ts';
 
 /** The folder cannot be rolled back; the message says why. */
@@ -19,20 +19,24 @@ const BY_ANOTHER_PROCESS = 'by a process that the harness has not started, as un
 
 /** The path of an entry, for a message or a `Loss`. */
 export const pathOfEntry = (folder: string | undefined, name: string): string =>
-  folder ? `${folder}/${readable(name)}` : readable(name);
+  folder ? `${folder}/${nameAsUtf8(name)}` : nameAsUtf8(name);
 
 /**
  * Call this for a file whose bytes differ from the durable ones. It throws if no supervised process has written the file, or if the file has a hard link
  * outside the folder.
  */
-export function refuseFileOfOutsider({ inode, isWritten }: WatchedFile, path: string, namesInFolder: number): void {
+export function throwIfWrittenUnsupervised(
+  { inode, isWritten }: WatchedFile,
+  path: string,
+  namesInFolder: number,
+): void {
   if (!isWritten) throw new CannotRollBack(`${path} was written ${BY_ANOTHER_PROCESS}`);
   if (fstatSync(inode.descriptor).nlink > namesInFolder)
     throw new CannotRollBack(`${path} has another name outside the data folder, where nothing is rolled back`);
 }
 
 /** Throws if something is mounted in the folder, or if its names are not as the supervised calls have left them. */
-export function refuseOutsiders(folder: WatchedFolder): void {
+export function throwIfNamesChangedUnsupervised(folder: WatchedFolder): void {
   const { names, root, registry, path: rootPath } = folder;
   const mountPoint = mountPointIn(rootPath);
   if (mountPoint !== undefined)
@@ -44,10 +48,12 @@ export function refuseOutsiders(folder: WatchedFolder): void {
     const [inode, known] = [registry.inodes.get(id), names.live.get(id)];
     if (inode === undefined || known === undefined) continue;
     if (deviceOf(id) !== deviceOf(root.id))
-      throw new CannotRollBack(`another file system is mounted at ${readable(path)}`);
+      throw new CannotRollBack(`another file system is mounted at ${nameAsUtf8(path)}`);
     const changed = [...namesIn(inode), ...known.keys()].find((name) => idIn(inode, name) !== known.get(name));
     if (changed !== undefined)
-      throw new CannotRollBack(`${pathOfEntry(readable(path), changed)} was made, replaced or removed ${BY_ANOTHER_PROCESS}`);
+      throw new CannotRollBack(
+        `${pathOfEntry(nameAsUtf8(path), changed)} was made, replaced or removed ${BY_ANOTHER_PROCESS}`,
+      );
   }
 }
 
@@ -55,16 +61,16 @@ const ACCESS_MODE = 0o3;
 
 /** The files of the folder that this process has open, each with its descriptor. */
 export const openFilesIn = (rootPath: string, pid: number): readonly (readonly [path: string, descriptor: string])[] =>
-  (attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []).flatMap((descriptor) => {
-    const path = attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`));
+  (undefinedIfThrows(() => readdirSync(`/proc/${pid}/fd`)) ?? []).flatMap((descriptor) => {
+    const path = undefinedIfThrows(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`));
     return path?.startsWith(`${rootPath}/`) === true ? [[path, descriptor] as const] : [];
   });
 
 /** Throws if a process that has outlived the cut has a file of the folder open for writing. */
-export function refuseOpenFiles(rootPath: string, pids: readonly number[]): void {
+export function throwIfOpenForWriting(rootPath: string, pids: readonly number[]): void {
   for (const pid of pids)
     for (const [path, descriptor] of openFilesIn(rootPath, pid)) {
-      const flags = /^flags:\s*(\d+)/m.exec(procFile(`${pid}/fdinfo/${descriptor}`))?.[1] ?? '0';
+      const flags = /^flags:\s*(\d+)/m.exec(readProcFile(`${pid}/fdinfo/${descriptor}`))?.[1] ?? '0';
       if ((Number.parseInt(flags, 8) & ACCESS_MODE) !== 0)
         throw new CannotRollBack(
           `${path.slice(rootPath.length + 1)} is held open for writing ${BY_ANOTHER_PROCESS}, or by the probe`,

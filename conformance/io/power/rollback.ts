@@ -18,18 +18,21 @@ import {
   writeFileSync,
   writeSync,
 } from 'node:fs';
-import { attempt } from '../launch/tree.ts';
+import { undefinedIfThrows } from '../launch/tree.ts';
 import type { InodeId } from './calls.ts';
 import { BLOCK } from './durable-bytes.ts';
 import { pathsIn } from './durable-names.ts';
-import { bytesOf, contentOf, type Inode, pathTo } from './inodes.ts';
-import type { Remains } from './losses.ts';
+import { bytesOfName, contentOf, type Inode, procPathOfInode } from './inodes.ts';
+import type { FolderAfterCut } from './losses.ts';
 import type { WatchedFolder } from './watched-folder.ts';
 
 const OWNER_MAY_WRITE = 0o200;
 
-export function rollBack({ root, names, registry: { inodes } }: WatchedFolder, { tree, contents }: Remains): void {
-  const at = (path: string): Buffer => bytesOf(`${pathTo(root)}/${path}`);
+export function rollBack(
+  { root, names, registry: { inodes } }: WatchedFolder,
+  { tree, contents }: FolderAfterCut,
+): void {
+  const at = (path: string): Buffer => bytesOfName(`${procPathOfInode(root)}/${path}`);
   const wanted = new Map(pathsIn(tree, root.id));
   /** The paths that are right already. A folder comes before what it holds. */
   const right = new Map<string, InodeId>();
@@ -58,8 +61,8 @@ export function rollBack({ root, names, registry: { inodes } }: WatchedFolder, {
 function overwrite(file: Inode, content: Buffer): void {
   const live = contentOf(file);
   const { mode } = fstatSync(file.descriptor);
-  if ((mode & OWNER_MAY_WRITE) === 0) chmodSync(pathTo(file), mode | OWNER_MAY_WRITE);
-  const descriptor = openSync(pathTo(file), 'r+');
+  if ((mode & OWNER_MAY_WRITE) === 0) chmodSync(procPathOfInode(file), mode | OWNER_MAY_WRITE);
+  const descriptor = openSync(procPathOfInode(file), 'r+');
   try {
     ftruncateSync(descriptor, content.length);
     for (let from = 0; from < content.length; from += BLOCK) {
@@ -69,7 +72,7 @@ function overwrite(file: Inode, content: Buffer): void {
   } finally {
     closeSync(descriptor);
   }
-  if ((mode & OWNER_MAY_WRITE) === 0) chmodSync(pathTo(file), mode);
+  if ((mode & OWNER_MAY_WRITE) === 0) chmodSync(procPathOfInode(file), mode);
 }
 
 /** Creates a deleted file, folder or link again, with its owner, its mode and its times. */
@@ -78,7 +81,7 @@ function recreate(inode: Inode, path: Buffer, content: Buffer | undefined): void
   if (inode.kind === 'file') writeFileSync(path, content ?? contentOf(inode), { flag: 'wx' });
   else if (inode.kind === 'folder') mkdirSync(path);
   else symlinkSync(inode.target ?? '.', path);
-  attempt(() => lchownSync(path, uid, gid));
+  undefinedIfThrows(() => lchownSync(path, uid, gid));
   if (inode.kind !== 'link') chmodSync(path, mode);
   lutimesSync(path, atime, mtime);
 }

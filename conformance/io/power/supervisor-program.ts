@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
 import { provideBuild } from '../c-build.ts';
 import { startJanitor } from '../launch/janitor.ts';
-import { builtFile, IS_SOURCE, packaged } from '../package-files.ts';
+import { builtFile, IS_SOURCE, pathInPackage } from '../package-files.ts';
 import { realProcess } from '../real-process.ts';
 
 export type Supervisor = { readonly path: string } | { readonly whyNot: string };
@@ -42,7 +42,7 @@ function provide(): Supervisor {
 
 /** Compiles the supervisor to `path`. Returns the reason if that fails. */
 function compileTo(path: string): string | undefined {
-  const folder = IS_SOURCE ? packaged('conformance/io/power/supervisor') : builtFile('supervisor');
+  const folder = IS_SOURCE ? pathInPackage('conformance/io/power/supervisor') : builtFile('supervisor');
   const problem = provideBuild({ fileName: (digest) => `supervisor-${digest}`, folder, flags: FLAGS }, path);
   if (problem?.kind === 'does not compile') return `cc could not compile the supervisor: ${problem.error}`;
   return problem && 'it needs a C compiler, and cc was not found: install gcc and libc6-dev';

@@ -10,12 +10,12 @@
  * unchanged boot id) concern only `disk.ts`.
  */
 import { existsSync } from 'node:fs';
-import { procFile } from '../launch/tree.ts';
+import { readProcFile } from '../launch/tree.ts';
 import { deviceOf, type FolderEntry, type InodeId, type Range, type SupervisedCall } from './calls.ts';
 import { DurableNames } from './durable-names.ts';
 import { FileSyncs } from './file-syncs.ts';
 import { type CallOnInode, InodeRegistry, type WatchedFile } from './inode-registry.ts';
-import { contentOf, type Inode, pinPath, readable } from './inodes.ts';
+import { contentOf, type Inode, nameAsUtf8, pinPath } from './inodes.ts';
 
 /** A creation, a removal, a rename or a link. */
 interface NameChange {
@@ -43,7 +43,7 @@ const NOT_AN_ENTRY = /^\.{0,2}$|\//;
 
 /** The kernel's count of the writes that a thread has finished. Undefined if the thread is gone, or if nothing is counted. */
 const finishedWritesOf = (thread: number): string | undefined =>
-  /^syscw: (\d+)/m.exec(procFile(`${thread}/task/${thread}/io`))?.[1];
+  /^syscw: (\d+)/m.exec(readProcFile(`${thread}/task/${thread}/io`))?.[1];
 
 const isAlive = (thread: number): boolean => existsSync(`/proc/${thread}`);
 
@@ -81,7 +81,7 @@ export class WatchedFolder {
   begin(call: SupervisedCall): { readonly path: string; readonly isFolder: boolean } | undefined {
     const { registry } = this;
     this.now++;
-    this.reconcile();
+    this.applyCallsInFlight();
     this.callsInFlight.delete(call.thread);
     if (call.kind === 'sync-all') return this.isOnFileSystemOf(call.inode) ? { path: '', isFolder: true } : undefined;
     if (call.kind !== 'sync' && call.kind !== 'sync-write' && call.kind !== 'sync-map') return undefined;
@@ -108,8 +108,8 @@ export class WatchedFolder {
       case 'sync-map': {
         const file = this.registry.mappedFile(call.inodeNumber);
         if (file !== undefined) this.syncs.syncRange(file, call.range);
-        else if (readable(call.path).startsWith(`${this.path}/`))
-          this.noteDoubt(`the mapping of ${readable(call.path)} was not seen`);
+        else if (nameAsUtf8(call.path).startsWith(`${this.path}/`))
+          this.noteDoubt(`the mapping of ${nameAsUtf8(call.path)} was not seen`);
         break;
       }
       case 'sync-all':
@@ -131,13 +131,13 @@ export class WatchedFolder {
   }
 
   syncAll(): void {
-    this.reconcile();
+    this.applyCallsInFlight();
     for (const id of this.registry.files.keys()) this.syncs.syncWhole(id, this.now);
     this.names.syncAll();
   }
 
   /** Looks up what the calls in flight have done so far, and puts that into the model. */
-  reconcile(): void {
+  applyCallsInFlight(): void {
     const calls = [...this.callsInFlight.values()];
     this.observeNames(calls.flatMap((call) => (call.kind === 'name' ? call.entries : [])));
     for (const call of calls) if (call.kind === 'sync-write') this.syncs.syncRange(call.file, call.range);
@@ -176,7 +176,7 @@ export class WatchedFolder {
     const { registry } = this;
     registry.trackInodeOf(call);
     const file = registry.files.get(call.inode);
-    const outside = registry.elsewhere.get(call.inode);
+    const outside = registry.filesOutside.get(call.inode);
     if (outside !== undefined) outside.isSynced ||= call.kind === 'sync-write';
     if (file === undefined) return;
     if (call.kind !== 'sync-write') this.dropFinishedSyncWrites(file);

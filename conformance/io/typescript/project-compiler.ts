@@ -18,7 +18,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, parse, relative, resolve } from 'node:path';
-import { nearest, type Project } from './project.ts';
+import { findInAncestorFolders, type Project } from './project.ts';
 
 export interface CompiledFile {
   readonly source: string;
@@ -112,7 +112,7 @@ function compile(file: string, project: Project, typescript: string): Compiled {
 function cacheFileOf(project: Project, typescript: string): string {
   const { version } = JSON.parse(textOf(join(typescript, 'package.json')));
   /** The nearest package.json says whether the files are CommonJS. */
-  const manifest = nearest('package.json', project.path);
+  const manifest = findInAncestorFolders('package.json', project.path);
   const key = JSON.stringify([project, version, ONLY_CODE, manifest && textOf(manifest)]);
   const name = hash('sha256', key).slice(0, 16);
   return join(dirname(typescript), '.cache', 'composite-finality', `${name}.json`);
@@ -150,7 +150,7 @@ export class ProjectCompiler {
   outputOf(file: string, project: Project): CompiledFile | undefined {
     const known = this.known.get(project)?.[file];
     if (known !== undefined) return known;
-    const typescript = nearest(join('node_modules', 'typescript'), project.path);
+    const typescript = findInAncestorFolders(join('node_modules', 'typescript'), project.path);
     if (typescript === undefined) return undefined;
     const cacheFile = cacheFileOf(project, typescript);
     const cached = readCache(cacheFile);

@@ -14,10 +14,10 @@ export interface Project {
 const projects = new Map<string, Project | undefined>();
 
 /** The path of `name` in the folder of `file`, or in the nearest folder above that has it. */
-export function nearest(name: string, file: string): string | undefined {
+export function findInAncestorFolders(name: string, file: string): string | undefined {
   const folder = dirname(file);
   if (folder === file) return undefined;
-  return existsSync(join(folder, name)) ? join(folder, name) : nearest(name, folder);
+  return existsSync(join(folder, name)) ? join(folder, name) : findInAncestorFolders(name, folder);
 }
 
 /** Returns undefined if the file cannot be parsed, as when it extends a package that is not installed. Most modules work without their options. */
@@ -50,7 +50,7 @@ function ownerOf(file: string, project: Project): Project {
 /** An installed package is no part of the project around it. */
 export function projectOf(file: string): Project | undefined {
   if (file.includes('/node_modules/')) return undefined;
-  const path = nearest('tsconfig.json', file);
+  const path = findInAncestorFolders('tsconfig.json', file);
   const project = path === undefined ? undefined : projectAt(path);
   return project && ownerOf(file, project);
 }

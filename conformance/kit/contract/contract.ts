@@ -20,14 +20,14 @@ export interface Method {
 }
 
 /** The fields that the response to `initialize` has in every role. */
-export interface Introduction {
+export interface InitializeResponse {
   readonly protocolVersion: string;
   readonly capabilities: { readonly [name: string]: unknown; readonly callTimeoutMs?: number | undefined };
 }
 
 /** The methods of a role, by name. Every role has `initialize`. */
 export type Methods = Readonly<Record<string, Method>> & {
-  readonly initialize: { readonly params: z.ZodObject; readonly result: z.ZodType<Introduction> };
+  readonly initialize: { readonly params: z.ZodObject; readonly result: z.ZodType<InitializeResponse> };
 };
 export type ParamsOf<M extends Methods, K extends keyof M> = z.infer<M[K]['params']>;
 export type ResultOf<M extends Methods, K extends keyof M> = z.infer<M[K]['result']>;

@@ -37,7 +37,7 @@ export interface Held {
 }
 
 /** Returns the value in a response of the log, or undefined if it has no valid one. A RETIRED register's decision counts like any other (AMB-23). */
-export function valueIn(answer: {
+export function valueInLogResponse(answer: {
   readonly value?: unknown;
   readonly retiredValue?: unknown;
 }): Held['value'] | undefined {

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { idSchema, nameSchema } from '../../../model/composite/handle-format.ts';
 import { actSchema as act } from './act.ts';
-import { code, ownName } from './names.ts';
+import { shortCodeSchema, targetChosenIdSchema } from './names.ts';
 
 const object = z.looseObject;
 const nothing = object({});
@@ -44,24 +44,24 @@ export const HARNESS_METHODS = {
    */
   'world.reserve': {
     params: object({
-      reservationId: ownName,
+      reservationId: targetChosenIdSchema,
       handleId: idSchema,
       resource: z.string().optional(),
       act: act.optional(),
       compositeId: nameSchema.optional(),
       childId: nameSchema.optional(),
-      idempotencyKey: ownName,
+      idempotencyKey: targetChosenIdSchema,
     }),
     result: object({ accepted: z.boolean(), final: z.boolean().optional().describe('refused for good; else for now') }),
   },
   /** Give `handleId` too. You get `accepted`. */
   'world.release': {
     params: object({
-      reservationId: ownName,
+      reservationId: targetChosenIdSchema,
       handleId: idSchema.optional(),
       resource: z.string().optional(),
       act: act.optional(),
-      idempotencyKey: ownName,
+      idempotencyKey: targetChosenIdSchema,
     }),
     result: object({ accepted: z.boolean(), final: z.boolean().optional().describe('refused for good; else for now') }),
   },
@@ -71,12 +71,12 @@ export const HARNESS_METHODS = {
    */
   'world.post': {
     params: object({
-      effectId: ownName.optional(),
+      effectId: targetChosenIdSchema.optional(),
       compositeId: nameSchema,
       childId: nameSchema,
       act,
       handleId: idSchema,
-      idempotencyKey: ownName,
+      idempotencyKey: targetChosenIdSchema,
     }),
     result: object({ accepted: z.boolean(), providerReference: z.string().optional(), final: z.boolean().optional() }),
   },
@@ -90,7 +90,11 @@ export const HARNESS_METHODS = {
    * may be a notification.
    */
   alert: {
-    params: object({ compositeId: nameSchema.optional(), reasonCode: code.optional(), message: z.string().optional() }),
+    params: object({
+      compositeId: nameSchema.optional(),
+      reasonCode: shortCodeSchema.optional(),
+      message: z.string().optional(),
+    }),
     result: nothing,
   },
 } as const;

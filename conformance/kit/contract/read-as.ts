@@ -2,12 +2,12 @@
 import type * as z from 'zod';
 import { compiledWhenOftenUsed } from '../../../model/json/compiled-schema.ts';
 
-export const readAs = <T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> =>
+export const parseWithSchema = <T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> =>
   compiledWhenOftenUsed(schema).safeParse(value);
 
 /** Like `parseWithSchema`, but a field that is `null` may count as missing. Inside an act, `null` is a value like any other. */
-export function readMessage<T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> {
-  const read = readAs(schema, value);
+export function parseMessageIgnoringNulls<T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> {
+  const read = parseWithSchema(schema, value);
   if (read.success) return read;
   const again = schema.safeParse(withoutNulls(value));
   return again.success ? again : read;

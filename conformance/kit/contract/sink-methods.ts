@@ -16,7 +16,7 @@ import { CHILD_STATES } from '../../../model/names.ts';
 import { actSchema as act } from './act.ts';
 import type { RpcOutcome } from './contract.ts';
 import { VERSION_OFFER } from './contract.ts';
-import { code, ownName } from './names.ts';
+import { shortCodeSchema, targetChosenIdSchema } from './names.ts';
 import { seenEffectSchema } from './seen-effect.ts';
 
 const instant = z.int().min(0);
@@ -117,13 +117,13 @@ export const receiptSchema = object({
   compositeDigest: z.string(),
   childId: nameSchema,
   handleId: idSchema,
-  decision: code,
-  reasonCode: code.optional(),
+  decision: shortCodeSchema,
+  reasonCode: shortCodeSchema.optional(),
   actDigest: z.string(),
   /** The time of the receipt, in ms of the sink's clock. */
   at: z.int(),
-  effectId: ownName.optional(),
-  providerReference: ownName.optional(),
+  effectId: targetChosenIdSchema.optional(),
+  providerReference: targetChosenIdSchema.optional(),
 });
 
 /** The fields that name one child of one composite. */
@@ -134,7 +134,7 @@ const nothing = object({});
 /** The response that reports a child's state. */
 const stateResponse = object({
   decision: z.enum(CHILD_STATES),
-  reasonCode: code.optional(),
+  reasonCode: shortCodeSchema.optional(),
   receipt: receiptSchema.optional(),
 });
 
@@ -161,9 +161,9 @@ export const SINK_METHODS = {
     }),
     result: object({
       protocolVersion: z.string(),
-      sink: object({ name: code, version: code, vendor: code.optional() }),
+      sink: object({ name: shortCodeSchema, version: shortCodeSchema, vendor: shortCodeSchema.optional() }),
       sinkId: idSchema,
-      sinkType: code.optional(),
+      sinkType: shortCodeSchema.optional(),
       capabilities: capabilitiesSchema,
     }),
   },
@@ -187,7 +187,7 @@ export const SINK_METHODS = {
     }),
     result: object({
       decision: z.enum(['PREPARED', 'REJECTED']),
-      reasonCode: code.optional(),
+      reasonCode: shortCodeSchema.optional(),
       receipt: receiptSchema.optional(),
       /** Any value is read, because released versions let a sink use these two names for anything. */
       registerId: z.unknown().optional().describe('with PREPARED, as a text: that of the log which the promise obeys'),
@@ -215,7 +215,11 @@ export const SINK_METHODS = {
    */
   'sink.status': {
     params: object({ compositeId: nameSchema, childId: nameSchema, handleId: idSchema.optional() }),
-    result: object({ state: z.enum(CHILD_STATES), reasonCode: code.optional(), handleId: idSchema.optional() }),
+    result: object({
+      state: z.enum(CHILD_STATES),
+      reasonCode: shortCodeSchema.optional(),
+      handleId: idSchema.optional(),
+    }),
   },
   /** This method is optional. Respond with `effects: [{compositeId, childId, act or actDigest}]`. */
   'sink.effects': {
@@ -244,9 +248,9 @@ export const SINK_METHODS = {
     params: object({
       eventId: idSchema,
       type: z.enum(['effect.accepted', 'effect.refused', 'reservation.expired']),
-      idempotencyKey: ownName.optional(),
+      idempotencyKey: targetChosenIdSchema.optional(),
       providerReference: z.string().optional(),
-      reservationId: ownName.optional(),
+      reservationId: targetChosenIdSchema.optional(),
     }),
     result: nothing,
   },
@@ -271,6 +275,6 @@ export type SinkResult<M extends SinkMethod> = z.infer<SinkMethods[M]['result']>
 export type SinkAnswer<M extends SinkMethod> = RpcOutcome<SinkResult<M>>;
 
 /** What a sink may write to the log (CEF-LOG-05). The simulated log rejects any other value, with `why` as its message. */
-export const SINK_RIGHTS = { writes: ['ABORT'], why: 'a sink may only write ABORT' } as const;
+export const SINK_LOG_PERMISSIONS = { writes: ['ABORT'], why: 'a sink may only write ABORT' } as const;
 
 export const SINK_CONTRACT = { role: 'sink', versions: ['0.1', '0.2', '0.3'], methods: SINK_METHODS } as const;

@@ -11,7 +11,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Listing } from '../../io/listing.ts';
-import { asText, isObject, memberAt } from '../../io/values.ts';
+import { asText, isObject, valueAtFieldPath } from '../../io/values.ts';
 
 /** The names that lead to a field of the act, such as `['to', 'iban']`. */
 export type ActFieldPath = readonly string[];
@@ -82,9 +82,9 @@ export interface TermValues extends Readonly<Record<'order' | 'key' | 'id', stri
 }
 
 /** The request could not carry the act as it was signed. The message names fields, and none of their values. */
-export class UnfitRequest extends Error {}
+export class RequestCannotCarryAct extends Error {}
 
-export const nameOf = (path: ActFieldPath): string => ['act', ...path].join('.');
+export const nameOfActField = (path: ActFieldPath): string => ['act', ...path].join('.');
 export const beginsWith = (path: ActFieldPath, start: ActFieldPath): boolean =>
   start.every((name, index) => path[index] === name);
 
@@ -95,8 +95,8 @@ export function leafTermsOf(term: string | Term): readonly Term[] {
   return term.from === 'text' ? term.parts.flatMap(leafTermsOf) : [term];
 }
 
-const contradictionAt = (path: ActFieldPath): UnfitRequest =>
-  new UnfitRequest(`the file would send another value in place of ${nameOf(path)}`);
+const contradictionAt = (path: ActFieldPath): RequestCannotCarryAct =>
+  new RequestCannotCarryAct(`the file would send another value in place of ${nameOfActField(path)}`);
 const objectOrList = (kind: 'object' | 'list', members: readonly (readonly [string, unknown])[]): unknown =>
   kind === 'list' ? members.map(([, value]) => value) : Object.fromEntries(members);
 
@@ -109,12 +109,13 @@ export function evaluate(term: Term, sources: TermValues): unknown {
     );
   if (term.from === 'text') return textOf(term.parts, sources, String);
   if (term.from === 'constant') {
-    const signed = term.agreesWith && memberAt(sources.act, term.agreesWith);
+    const signed = term.agreesWith && valueAtFieldPath(sources.act, term.agreesWith);
     if (signed !== undefined && !isDeepStrictEqual(signed, term.value)) throw contradictionAt(term.agreesWith ?? []);
     return term.value;
   }
-  const value = term.from === 'act' ? memberAt(sources.act, term.path) : sources[term.from] || undefined;
-  if (value === undefined) throw new UnfitRequest(`${term.from === 'act' ? nameOf(term.path) : 'the id'} is missing`);
+  const value = term.from === 'act' ? valueAtFieldPath(sources.act, term.path) : sources[term.from] || undefined;
+  if (value === undefined)
+    throw new RequestCannotCarryAct(`${term.from === 'act' ? nameOfActField(term.path) : 'the id'} is missing`);
   return value;
 }
 
@@ -123,7 +124,9 @@ function textOf(parts: Text, sources: TermValues, encode: (text: string) => stri
     if (typeof part === 'string') return part;
     const value = evaluate(part, sources);
     if (typeof value !== 'object') return encode(String(value));
-    throw new UnfitRequest(`${'path' in part ? nameOf(part.path) : 'a constant'} must be a text or a number`);
+    throw new RequestCannotCarryAct(
+      `${'path' in part ? nameOfActField(part.path) : 'a constant'} must be a text or a number`,
+    );
   });
   return texts.join('');
 }
@@ -133,7 +136,7 @@ function textOf(parts: Text, sources: TermValues, encode: (text: string) => stri
  * is made from that field, such as "{amount}.00".
  */
 function mergeIntoAct(term: Term, sources: TermValues, path: ActFieldPath): unknown {
-  const signed = memberAt(sources.act, path);
+  const signed = valueAtFieldPath(sources.act, path);
   if ('members' in term && isObject(signed) && Array.isArray(signed) === (term.from === 'list')) {
     const merged = term.members.map(([name, each]) => [name, mergeIntoAct(each, sources, [...path, name])] as const);
     return objectOrList(term.from, [...new Map([...Object.entries(signed), ...merged])]);
@@ -152,7 +155,9 @@ function formFieldsOf(value: unknown, name: string): readonly string[] {
     const fields = formFieldsOf(inner, field);
     const isMisread = Array.isArray(value) ? fields.length === 0 : /^$|[[\]]/.test(key);
     if (isMisread)
-      throw new UnfitRequest(`a form cannot carry "${field}": a name is empty or has brackets, or an item is empty`);
+      throw new RequestCannotCarryAct(
+        `a form cannot carry "${field}": a name is empty or has brackets, or an item is empty`,
+      );
     return fields;
   });
 }
@@ -166,7 +171,7 @@ function pathOf({ path }: BoundRoute, sources: TermValues): string {
   const text = textOf(path, sources, encodeURIComponent);
   const withHarmlessValues = textOf(path, sources, () => 'x');
   if (countDotOrEmptySegments(text) === countDotOrEmptySegments(withHarmlessValues)) return text;
-  throw new UnfitRequest('a value in the path is empty, or only dots');
+  throw new RequestCannotCarryAct('a value in the path is empty, or only dots');
 }
 
 /** An API may prefer the query to the body, so a literal there must agree with the act's field of that name. */
@@ -178,7 +183,7 @@ function checkQuery({ path }: BoundRoute, sources: TermValues): void {
     if (!isLiteral) continue;
     /** Both `to[iban]` and `to.iban` name a nested field. */
     const field = name.replaceAll(']', '').split(/[.[]/);
-    const signed = asText(memberAt(sources.act, field));
+    const signed = asText(valueAtFieldPath(sources.act, field));
     if (signed !== undefined && signed !== value) throw contradictionAt(field);
   }
 }
@@ -199,7 +204,7 @@ export function requestOf(route: BoundRoute, sources: TermValues): BoundRequest 
   const headers = route.headers.map(([name, term]) => [name, textOf([term], sources, String)] as const);
   // A header may have only tabs, printable ASCII and the upper half of Latin-1.
   const [broken] = headers.find(([, text]) => /[^\t -~\x80-\xff]/.test(text)) ?? [];
-  if (broken !== undefined) throw new UnfitRequest(`the header ${broken} cannot carry its value`);
+  if (broken !== undefined) throw new RequestCannotCarryAct(`the header ${broken} cannot carry its value`);
   return {
     path: pathOf(route, sources),
     headers: { 'content-type': type, ...Object.fromEntries(headers) },

@@ -15,11 +15,11 @@
  * | PORT, or `portVariable` | the port of this start |
  */
 import { resolve } from 'node:path';
-import { decoded } from '../../../model/lenient.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
 import { CannotStart } from '../../io/could-not-run.ts';
 import { filledCommand } from '../../io/launch/filled-command.ts';
 import type { Launch } from '../../io/launch/process.ts';
-import { filledText, PLACEHOLDER } from '../../io/values.ts';
+import { PLACEHOLDER, textWithPlaceholdersFilled } from '../../io/values.ts';
 
 export type CommandVariables = Readonly<Record<string, string>>;
 
@@ -70,7 +70,7 @@ export function launchOf(environment: Environment, setting: LaunchContext, comma
   const { here, cwd = '', inherits = Object.keys(process.env), env = {}, providers = [] } = environment;
   const placeholders = placeholdersFor(environment, setting, port ?? 0);
   const valueOfPlaceholder = (name: string): unknown => placeholders.get(name);
-  const fill = (text: string): string => filledText(text, valueOfPlaceholder);
+  const fill = (text: string): string => textWithPlaceholdersFilled(text, valueOfPlaceholder);
   const variables = [
     ...inherits.map((name) => [name, process.env[name]]),
     ...Object.entries(setting.variables ?? {}),
@@ -116,7 +116,13 @@ export function placeholdersOfStore(service: string, url: string): CommandVariab
   const { protocol, hostname: host, port, pathname, username, password } = new URL(url);
   const usualPort =
     Object.entries(USUAL_PORTS).find(([scheme]) => protocol.startsWith(scheme))?.[1] ?? USUAL_PORTS.mysql;
-  const login = { user: decoded(username), password: decoded(password) };
-  const parts = Object.entries({ url, host, port: port || usualPort, name: decoded(pathname.slice(1)), ...login });
+  const login = { user: decodeUrlPart(username), password: decodeUrlPart(password) };
+  const parts = Object.entries({
+    url,
+    host,
+    port: port || usualPort,
+    name: decodeUrlPart(pathname.slice(1)),
+    ...login,
+  });
   return Object.fromEntries(parts.map(([name, part]) => [`${service}.${name}`, part]));
 }

@@ -2,9 +2,9 @@
  * The types of hooks that are written in JavaScript: what the user's `createHooks` gets, and what it returns. `callHookOfInstance` calls one such hook for
  * the test suite. The `HookResponse` that it returns is the same as that of hooks over HTTP or stdio.
  */
-import { type Thrown, thrownOf } from '../../io/thrown.ts';
+import { summarizeThrown, type Thrown } from '../../io/thrown.ts';
 import { isObject } from '../../io/values.ts';
-import { kitHooks, type SinkHooks } from '../sink/hook-names.ts';
+import { adaptVendorHooks, type SinkHooks } from '../sink/hook-names.ts';
 import { type AnyAct, type HookCall, type HookName, hookFor } from '../sink/hooks.ts';
 import type { HookResponse } from './wire.ts';
 
@@ -27,15 +27,23 @@ export type CreateHooks<Act = AnyAct> = (setting: HooksSetting) => HooksInstance
 
 /** Returns the names of the hooks that the instance has, with `lookup` spelled `lookUp`, as inside the kit. */
 export const hookNamesOf = (instance: HooksInstance): readonly string[] =>
-  Object.entries(kitHooks(instance)).flatMap(([name, hook]) => (typeof hook === 'function' ? name : []));
+  Object.entries(adaptVendorHooks(instance)).flatMap(([name, hook]) => (typeof hook === 'function' ? name : []));
 
-export const unknownAfter = (thrown: Thrown): HookResponse => ({ outcome: 'unknown', why: thrown.message, thrown });
+export const unknownResponseOfThrown = (thrown: Thrown): HookResponse => ({
+  outcome: 'unknown',
+  why: thrown.message,
+  thrown,
+});
 
 /** Calls a hook, and never throws. An exception becomes `unknown` and keeps its stack for the report. A missing `return` becomes `unknown` too. */
-export async function responseOf(instance: HooksInstance, hook: HookName, call: HookCall): Promise<HookResponse> {
+export async function callHookOfInstance(
+  instance: HooksInstance,
+  hook: HookName,
+  call: HookCall,
+): Promise<HookResponse> {
   try {
     // `adaptVendorHooks` adapts the user's hooks to the kit's calls. `hookFor` sends a post that has a `parent` to the hook `reverse`.
-    const answer = await kitHooks(instance)[hookFor(hook, call)]?.(call);
+    const answer = await adaptVendorHooks(instance)[hookFor(hook, call)]?.(call);
     if (typeof answer === 'string') return { outcome: answer };
     const fields: Readonly<Record<string, unknown>> = isObject(answer) ? answer : {};
     const { outcome, reference, why, acceptedAs } = fields;
@@ -48,6 +56,6 @@ export async function responseOf(instance: HooksInstance, hook: HookName, call: 
       ...Object.fromEntries(presentFields.map(([name, value]) => [name, String(value)])),
     } as HookResponse;
   } catch (error) {
-    return unknownAfter(thrownOf(error));
+    return unknownResponseOfThrown(summarizeThrown(error));
   }
 }

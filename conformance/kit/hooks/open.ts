@@ -5,17 +5,24 @@
  * `source.where` is the target without its prefixes such as `hooks:`, and `source.run` is the command that starts the hooks, if there is one.
  */
 import { resolve } from 'node:path';
-import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
+import { CannotStart, unlessSignalAborts } from '../../io/could-not-run.ts';
 import type { Launch } from '../../io/launch/process.ts';
-import { moduleAt } from '../../io/module.ts';
-import { kitHooks } from '../sink/hook-names.ts';
+import { importUserModule } from '../../io/module.ts';
+import { adaptVendorHooks } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
 import { type LaunchContext, launchOf } from './environment.ts';
-import { Program, QUOTE_PORT } from './program.ts';
+import { Program, QUOTE_PORT_ADVICE } from './program.ts';
 import { routesTransport } from './route-hooks.ts';
-import { canReserve, type HooksDescription, type HooksSource, isFile, sourceOf, withFile } from './source.ts';
+import {
+  canReserve,
+  type HooksDescription,
+  type HooksSource,
+  isEffectsFileTarget,
+  parseHooksTarget,
+  withEffectsFile,
+} from './source.ts';
 import { withWatchdog } from './watchdog.ts';
-import { callWithTimeout, overHttp, SECRET_VARIABLE, type Transport } from './wire.ts';
+import { callWithTimeout, httpHookTransport, SECRET_VARIABLE, type Transport } from './wire.ts';
 
 export interface Connection {
   readonly send: Transport;
@@ -44,7 +51,7 @@ export function connect(source: HooksSource, context: LaunchContext): Connection
     throw new CannotStart('routes have no hook reverse: leave out "reversible:", or write hooks');
   const isServerOnCommandLine = run === where && !run.startsWith(STDIO);
   if (isServerOnCommandLine && LOST_PORT.test(where))
-    throw new CannotStart(`the command has no port where one belongs: ${QUOTE_PORT}`);
+    throw new CannotStart(`the command has no port where one belongs: ${QUOTE_PORT_ADVICE}`);
   return where.startsWith(MODULE) ? connectToModule(source, context) : connectToProcess(source, context);
 }
 
@@ -57,7 +64,7 @@ function connectToProcess(source: HooksSource, context: LaunchContext): Connecti
   const secret = () => (runningUrl === undefined ? program.secret : process.env[SECRET_VARIABLE]);
   const transport = (): Transport => {
     if (binding) return routesTransport(binding, baseUrl);
-    return run.startsWith(STDIO) ? program.overStdio : overHttp(baseUrl, secret);
+    return run.startsWith(STDIO) ? program.overStdio : httpHookTransport(baseUrl, secret);
   };
   return {
     send: transport(),
@@ -104,9 +111,9 @@ function connectToModule(source: HooksSource, context: LaunchContext): Connectio
   const path = where.slice(MODULE.length);
   let created: Promise<Hooks> | undefined;
   const create = async (): Promise<Hooks> => {
-    const { createHooks } = await moduleAt(resolve(path));
+    const { createHooks } = await importUserModule(resolve(path));
     if (typeof createHooks !== 'function') throw new Error('it exports no function createHooks');
-    const hooks = kitHooks(await createHooks(context));
+    const hooks = adaptVendorHooks(await createHooks(context));
     if (isReversible && typeof hooks.reverse !== 'function')
       throw new Error('it has no hook reverse: write one, or leave out "reversible:"');
     return hooks;
@@ -116,7 +123,7 @@ function connectToModule(source: HooksSource, context: LaunchContext): Connectio
     return created;
   };
   const send: Transport = async (hook, call, signal) => {
-    const answer = await unlessEnded(Promise.resolve((await start())[hookFor(hook, call)]?.(call)), signal);
+    const answer = await unlessSignalAborts(Promise.resolve((await start())[hookFor(hook, call)]?.(call)), signal);
     return typeof answer === 'object' ? answer : { outcome: answer ?? 'unknown' };
   };
   const kill = async (): Promise<void> => {
@@ -151,8 +158,8 @@ export interface OpenOptions extends LaunchContext {
 /** Starts the hooks for the sidecar. Each call has a timeout, and a command that no longer responds is restarted. */
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
   const { timeoutMs, readFile, onUnresponsive, ...context } = options;
-  const named = sourceOf(target);
-  const source = isFile(named) ? withFile(named, await readFile(named.where)) : named;
+  const named = parseHooksTarget(target);
+  const source = isEffectsFileTarget(named) ? withEffectsFile(named, await readFile(named.where)) : named;
   /** Only a test keeps the keys of real providers from the program. In production, the program inherits all variables. */
   const environment = { ...source.environment, ...(context.providerUrl === undefined && { inherits: undefined }) };
   const { send, start, canReverse, kill, isCommand } = connect({ ...source, environment }, context);

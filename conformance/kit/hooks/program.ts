@@ -7,12 +7,12 @@ import { randomBytes } from 'node:crypto';
 import { excerpt } from '../../../model/excerpt.ts';
 import { isListening } from '../../io/address.ts';
 import { waitUntil, within } from '../../io/clock.ts';
-import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
+import { CannotStart, unlessSignalAborts } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import { type Launch, Process } from '../../io/launch/process.ts';
-import { asOneProcess } from '../../io/launch/shell.ts';
+import { withExecIfPossible } from '../../io/launch/shell.ts';
 import { LineReader } from '../../io/lines.ts';
-import { answerIn, type HookResponse, lineFor, type Transport } from './wire.ts';
+import { type HookResponse, parseStdioResponse, stdioLineOfHookCall, type Transport } from './wire.ts';
 
 /** How long a server may take to listen. The command may compile first. */
 const START_MS = 60_000;
@@ -29,7 +29,8 @@ const PORT_RELEASE_MS = 5_000;
  */
 const KILL_WITH_CALLER = 'exec 9<&0; (read _ <&9; kill -KILL 0) >/dev/null 2>&1 & ';
 
-export const QUOTE_PORT = "if it has $PORT, put it in single quotes, hooks:'COMMAND', or your own shell replaces that";
+export const QUOTE_PORT_ADVICE =
+  "if it has $PORT, put it in single quotes, hooks:'COMMAND', or your own shell replaces that";
 
 export class Program {
   private readonly launchAt: (port: number, secret: string) => Launch;
@@ -78,8 +79,8 @@ export class Program {
     const { child } = await this.ensureRunning();
     const id = ++this.calls;
     const response = new Promise<HookResponse>((resolve) => this.waiting.set(id, resolve));
-    child.stdin?.write(lineFor(id, hook, call));
-    return unlessEnded(response, signal).finally(() => this.waiting.delete(id));
+    child.stdin?.write(stdioLineOfHookCall(id, hook, call));
+    return unlessSignalAborts(response, signal).finally(() => this.waiting.delete(id));
   };
 
   async kill(): Promise<void> {
@@ -113,7 +114,7 @@ export class Program {
     if (!isStdio && this.fixedPort !== undefined) await this.awaitFreePort();
     if (kills !== this.kills) throw new CannotStart('the command was killed before it had started');
     const process = new Process(
-      isStdio ? launch : { ...launch, command: KILL_WITH_CALLER + asOneProcess(launch.command) },
+      isStdio ? launch : { ...launch, command: KILL_WITH_CALLER + withExecIfPossible(launch.command) },
     );
     this.process = process;
     void process.exited.then(({ text }) => {
@@ -155,7 +156,7 @@ export class Program {
     if (isStdio) return quoted;
     const hint =
       ' (it must serve HTTP at the port in PORT, or at {port} in the command of a file; else write stdio:COMMAND)';
-    return `${quoted || hint}${hasEnded ? '' : `; ${QUOTE_PORT}`}`;
+    return `${quoted || hint}${hasEnded ? '' : `; ${QUOTE_PORT_ADVICE}`}`;
   }
 
   private async survivesStart({ exited }: Process): Promise<boolean> {
@@ -165,7 +166,7 @@ export class Program {
   /** Hands the responses on the program's stdout to the calls that wait for them. */
   private readResponses({ child }: Process): void {
     const line = (text: string): void => {
-      const answer = answerIn(text);
+      const answer = parseStdioResponse(text);
       if (answer === undefined) return;
       this.isKnownToStart = true;
       this.waiting.get(answer.id)?.(answer);

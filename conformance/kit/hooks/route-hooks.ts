@@ -8,9 +8,9 @@
  */
 import { UnreadableList } from '../../io/listing.ts';
 import type { HookName } from '../sink/hooks.ts';
-import { keyOf } from '../sink/provider-key.ts';
-import { type Binding, UnfitRequest } from './binding.ts';
-import { type RouteResponse, Routes } from './routes.ts';
+import { providerKeyOf } from '../sink/provider-key.ts';
+import { type Binding, RequestCannotCarryAct } from './binding.ts';
+import { type RouteResponse, RoutesClient } from './routes.ts';
 import { type HookResponse, responseText, type Transport } from './wire.ts';
 
 const isKnownState = (state: string): boolean => ['held', 'stands', 'gone'].includes(state);
@@ -38,9 +38,15 @@ export function routesTransport(binding: Binding, baseUrl: () => Promise<string>
   return async (hook, originalCall, signal) => {
     const { longestHoldMs = Infinity } = binding;
     if (hook === 'reserve' && originalCall.holdMs > longestHoldMs) return tooLong(originalCall.holdMs, longestHoldMs);
-    const key = keyOf(originalCall);
+    const key = providerKeyOf(originalCall);
     const call = { ...originalCall, acceptedAs: accepted.get(key) ?? originalCall.acceptedAs };
-    const routes = new Routes(binding, await baseUrl(), call, signal, call.reservationReference || call.acceptedAs);
+    const routes = new RoutesClient(
+      binding,
+      await baseUrl(),
+      call,
+      signal,
+      call.reservationReference || call.acceptedAs,
+    );
     routes.onAccepted = (id) => accepted.set(key, id);
     const response = await callHook(routes, hook).catch((error: Error): HookResponse => {
       /** The message of this error quotes the API's response, which may have acts and secrets. */
@@ -55,17 +61,17 @@ export function routesTransport(binding: Binding, baseUrl: () => Promise<string>
   };
 }
 
-function callHook(routes: Routes, hook: HookName): Promise<HookResponse> {
+function callHook(routes: RoutesClient, hook: HookName): Promise<HookResponse> {
   if (hook === 'release') return release(routes);
   if (hook === 'lookUp') return lookUp(routes);
-  return hook === 'post' && routes.first.verb === 'prepare' ? commit(routes) : begin(routes, hook);
+  return hook === 'post' && routes.firstRoute.verb === 'prepare' ? commit(routes) : begin(routes, hook);
 }
 
 /** Whether the status declines a request: it is the one that the file names for that, or it calls the request invalid. */
-const isDeclined = ({ binding }: Routes, status: number): boolean =>
+const isDeclined = ({ binding }: RoutesClient, status: number): boolean =>
   status === binding.refusal || status === 400 || status === 422;
 
-const refusedBy = (routes: Routes, { status, text }: RouteResponse): HookResponse => ({
+const refusedBy = (routes: RoutesClient, { status, text }: RouteResponse): HookResponse => ({
   outcome: 'refused',
   response: responseText(status, routes.hideSecrets(text)),
 });
@@ -75,8 +81,8 @@ const refusedBy = (routes: Routes, { status, text }: RouteResponse): HookRespons
  * - done: for a post, an item stands. For a reserve, an item is held and the status is 2xx.
  * - refused: a request could not carry the act, so none is sent. Or the API declines, and lists nothing that is not gone.
  */
-async function begin(routes: Routes, hook: 'reserve' | 'post'): Promise<HookResponse> {
-  const why = routes.whyUnfit();
+async function begin(routes: RoutesClient, hook: 'reserve' | 'post'): Promise<HookResponse> {
+  const why = routes.whyActCannotBeCarried();
   if (why !== undefined) return { outcome: 'refused', why };
   const reply = await routes.sendFirst();
   const states = await routes.readStates();
@@ -91,7 +97,7 @@ async function begin(routes: Routes, hook: 'reserve' | 'post'): Promise<HookResp
  * - done: an item stands.
  * - refused: the status is the one that the file names for a refusal, or the reservation is listed as gone.
  */
-async function commit(routes: Routes): Promise<HookResponse> {
+async function commit(routes: RoutesClient): Promise<HookResponse> {
   /** If the response to the reserve was lost, only the list can tell the id. */
   if (routes.id === '') await routes.readStates();
   const reply = await routes.request('commit');
@@ -106,10 +112,10 @@ async function commit(routes: Routes): Promise<HookResponse> {
  * - done: an item stands.
  * - absent: all states are known, and no `do` may still pay. One may if it is held, or accepted and not listed yet.
  */
-async function lookUp(routes: Routes): Promise<HookResponse> {
+async function lookUp(routes: RoutesClient): Promise<HookResponse> {
   const states = await routes.readStates();
   if (states.includes('stands')) return { outcome: 'done', reference: routes.id };
-  const mayStillPay = routes.first.verb === 'do' && (states.includes('held') || routes.isAcceptedButUnlisted());
+  const mayStillPay = routes.firstRoute.verb === 'do' && (states.includes('held') || routes.isAcceptedButUnlisted());
   return states.every(isKnownState) && !mayStillPay ? { outcome: 'absent' } : unclear(states);
 }
 
@@ -121,10 +127,10 @@ async function lookUp(routes: Routes): Promise<HookResponse> {
  *
  * If the list is empty, and the reserve is declined or cannot be sent at all, `releaseUnlisted` decides.
  */
-async function release(routes: Routes): Promise<HookResponse> {
-  const isUnfit = routes.whyUnfit() !== undefined;
+async function release(routes: RoutesClient): Promise<HookResponse> {
+  const isUnfit = routes.whyActCannotBeCarried() !== undefined;
   let states: readonly string[] = await routes.readStates().catch((error: unknown) => {
-    const wasNeverSent = error instanceof UnfitRequest && isUnfit && routes.acceptedAs === undefined;
+    const wasNeverSent = error instanceof RequestCannotCarryAct && isUnfit && routes.acceptedAs === undefined;
     if (wasNeverSent) return [];
     throw error;
   });
@@ -142,7 +148,7 @@ async function release(routes: Routes): Promise<HookResponse> {
 }
 
 /** A reservation that the API has accepted may only have dropped off the list's first page, so it is aborted by its id. */
-async function releaseUnlisted(routes: Routes): Promise<HookResponse> {
+async function releaseUnlisted(routes: RoutesClient): Promise<HookResponse> {
   if (routes.acceptedAs === undefined) return { outcome: 'absent' };
   const { status } = await routes.request('abort');
   const hasEnded = status < 300 || status === 409 || status === 410 || isDeclined(routes, status);

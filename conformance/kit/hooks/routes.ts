@@ -3,29 +3,29 @@
  * items, and learns the API's id on the way. `route-hooks.ts` creates it, and decides the hook's outcome. A *term* (`binding.ts`) is a value in a
  * request that is filled in from the act, the order's key or the id.
  */
-import { type Answered, itemsIn, stateIn } from '../../io/listing.ts';
-import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
+import { itemsInListResponse, type ListResponseBody, stateOfListedItem } from '../../io/listing.ts';
+import { asText, parseUntrustedJson, valueAtDottedName, valueAtJsonPointer } from '../../io/values.ts';
 import type { HookCall } from '../sink/hooks.ts';
-import { keyOf } from '../sink/provider-key.ts';
+import { providerKeyOf } from '../sink/provider-key.ts';
 import {
   type Binding,
   type BoundRoute,
   evaluate,
   leafTermsOf,
+  RequestCannotCarryAct,
   requestOf,
   type TermValues,
-  UnfitRequest,
 } from './binding.ts';
 import { fetchText } from './wire.ts';
 
-export type RouteResponse = Answered & { readonly status: number };
+export type RouteResponse = ListResponseBody & { readonly status: number };
 
 const SEE_OTHER = 303;
 
-export class Routes {
+export class RoutesClient {
   readonly binding: Binding;
   /** The route that begins the effect: `do` or `prepare`. */
-  readonly first: BoundRoute;
+  readonly firstRoute: BoundRoute;
   /**
    * The value of `{id}` in the next request, or empty while it is unknown. Once it is known, `items` prefers the route `read` to `list`.
    *
@@ -59,9 +59,9 @@ export class Routes {
     this.base = base.replace(/\/$/, '');
     this.call = call;
     this.signal = signal;
-    [this.first] = binding.routes;
-    this.isIdOurs = this.first.path.flatMap(leafTermsOf).some(({ from }) => from === 'id');
-    this.id = this.isIdOurs ? keyOf(call) : call.reservationReference || (call.acceptedAs ?? '');
+    [this.firstRoute] = binding.routes;
+    this.isIdOurs = this.firstRoute.path.flatMap(leafTermsOf).some(({ from }) => from === 'id');
+    this.id = this.isIdOurs ? providerKeyOf(call) : call.reservationReference || (call.acceptedAs ?? '');
   }
 
   /** Whether the accepted request was missing in the last `readStates`. An item counts as that request unless their ids differ. */
@@ -74,7 +74,7 @@ export class Routes {
   }
 
   /** Returns why one of the routes could not carry the signed act unchanged, or undefined if all can. It builds each request, and sends none. */
-  whyUnfit(): string | undefined {
+  whyActCannotBeCarried(): string | undefined {
     const { routes, where = [] } = this.binding;
     const sourcesFor = (verb: string): TermValues => ({ ...this.sources(verb), id: this.id || 'id' });
     try {
@@ -82,7 +82,7 @@ export class Routes {
       for (const [, term] of where) evaluate(term, sourcesFor('list'));
       return undefined;
     } catch (error) {
-      if (error instanceof UnfitRequest) return error.message;
+      if (error instanceof RequestCannotCarryAct) return error.message;
       throw error;
     }
   }
@@ -102,12 +102,12 @@ export class Routes {
 
   /** Sends the first route, and notes the id if the API accepts it. */
   async sendFirst(): Promise<RouteResponse> {
-    const reply = await this.request(this.first.verb);
+    const reply = await this.request(this.firstRoute.verb);
     const { status, json } = reply;
     if (status >= 300 && status !== SEE_OTHER) return reply;
     /** A `do` that is sent again may make another payment than the one that has failed. */
-    const keepsId = this.id !== '' && (this.first.verb !== 'do' || this.isIdOurs);
-    if (!keepsId) this.id = asText(pointedAt(json, this.binding.idAt)) ?? '';
+    const keepsId = this.id !== '' && (this.firstRoute.verb !== 'do' || this.isIdOurs);
+    if (!keepsId) this.id = asText(valueAtJsonPointer(json, this.binding.idAt)) ?? '';
     this.acceptedAs = this.id;
     this.onAccepted(this.id);
     return reply;
@@ -119,9 +119,11 @@ export class Routes {
     const items = await this.items();
     // `idAt` points into a whole response, as `/payment/id` does. An item is taken to have that field at its top.
     const idField = idAt.split('/').at(-1) ?? '';
-    this.listedIds = items.map((item) => asText(fieldOf(item, idField)));
+    this.listedIds = items.map((item) => asText(valueAtDottedName(item, idField)));
     return items.map((item, index) => {
-      const state = stateIn(listing, item) ?? `"${pointedAt(item, listing.state ?? '')}", which the file does not name`;
+      const state =
+        stateOfListedItem(listing, item) ??
+        `"${valueAtJsonPointer(item, listing.state ?? '')}", which the file does not name`;
       if (state !== 'gone') this.id = this.listedIds[index] ?? this.id;
       return state;
     });
@@ -147,10 +149,11 @@ export class Routes {
     if (verb === 'read') return [reply.json];
     const sources = this.sources(verb);
     const { order, id, act } = sources;
-    return itemsIn(listing, reply, (name) => fieldOf({ ...act, order, id }, name)).filter(
+    return itemsInListResponse(listing, reply, (name) => valueAtDottedName({ ...act, order, id }, name)).filter(
       (item) =>
-        where?.every(([pointer, term]) => asText(pointedAt(item, pointer)) === asText(evaluate(term, sources))) ??
-        JSON.stringify(item).includes(order),
+        where?.every(
+          ([pointer, term]) => asText(valueAtJsonPointer(item, pointer)) === asText(evaluate(term, sources)),
+        ) ?? JSON.stringify(item).includes(order),
     );
   }
 
@@ -159,7 +162,7 @@ export class Routes {
   }
 
   private sources(verb: string): TermValues {
-    const order = keyOf(this.call);
+    const order = providerKeyOf(this.call);
     return { act: this.call.act, order, key: `${order}-${verb}`, id: this.id };
   }
 
@@ -169,6 +172,6 @@ export class Routes {
     const { path, headers, body } = requestOf(route, this.sources(verb));
     const options = { method: route.method, headers, signal: this.signal };
     const { status, text } = await fetchText(`${this.base}${path}`, options, body);
-    return { status, text, json: jsonIn(text) };
+    return { status, text, json: parseUntrustedJson(text) };
   }
 }

@@ -40,19 +40,19 @@ export interface HooksSource extends HooksDescription {
 }
 
 /** Parses a target, such as `hooks:post-only:python server.py`. An effects file is not read yet. */
-export function sourceOf(target: string): HooksSource {
+export function parseHooksTarget(target: string): HooksSource {
   const [, kinds = '', where = ''] = /^(?:hooks:)?((?:post-only:|reversible:)*)\s*(.*)$/s.exec(target) ?? [];
   const named = { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
-  if (where.startsWith('module:') || isFile(named)) return named;
+  if (where.startsWith('module:') || isEffectsFileTarget(named)) return named;
   return /^https?:/.test(where) ? { ...named, url: where } : { ...named, run: where };
 }
 
 /** Whether the target is an effects file. A command may end in such a file's name too, so a name with a space or a colon must exist as a file. */
-export const isFile = ({ where }: HooksSource): boolean =>
+export const isEffectsFileTarget = ({ where }: HooksSource): boolean =>
   /\.(jsonc?|ya?ml|gz)$/i.test(where) && (!/[\s:]/.test(where) || existsSync(where));
 
 /** Adds what the effects file at `where` says. The paths in a file are relative to that file. */
-export const withFile = (named: HooksSource, file: HooksDescription): HooksSource => ({
+export const withEffectsFile = (named: HooksSource, file: HooksDescription): HooksSource => ({
   ...named,
   ...file,
   environment: { ...file.environment, here: resolve(dirname(named.where)) },

@@ -7,10 +7,10 @@
 import * as http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { excerpt } from '../../../model/excerpt.ts';
-import { afterWaiting } from '../../io/clock.ts';
+import { setStallTolerantTimeout } from '../../io/clock.ts';
 import type { Thrown } from '../../io/thrown.ts';
-import { fieldOf, isObject, leavesOf } from '../../io/values.ts';
-import { fieldsOf, parentKeyOf } from '../sink/hook-names.ts';
+import { isObject, leavesOf, valueAtDottedName } from '../../io/values.ts';
+import { parentKeyOf, vendorFieldsOfCall } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from '../sink/hooks.ts';
 
 /** The response to one call of a hook, over any transport. */
@@ -49,7 +49,8 @@ const STATUSES: Readonly<Record<number, Outcome>> = {
 /** Flattens the act into fields such as `act.to.iban`. If the act has both "to.iban" and `to: { iban }`, the nested value wins. */
 function actFieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
   const fields = new Map<string, unknown>();
-  for (const [name, value] of leavesOf(act, 'act')) fields.set(name, fields.has(name) ? fieldOf({ act }, name) : value);
+  for (const [name, value] of leavesOf(act, 'act'))
+    fields.set(name, fields.has(name) ? valueAtDottedName({ act }, name) : value);
   return [...fields].filter(([, value]) => value !== undefined && typeof value !== 'object');
 }
 
@@ -59,9 +60,9 @@ function parentOf(call: HookCall): object {
 }
 
 /** Encodes a call as a URL-encoded form. The act is there twice: as JSON, and as one field for each of its values. */
-export function formOf(call: HookCall): string {
+export function formOfHookCall(call: HookCall): string {
   const { compositeId, childId, handleId, act } = call;
-  const fields = { ...fieldsOf(call), compositeId, childId, handleId };
+  const fields = { ...vendorFieldsOfCall(call), compositeId, childId, handleId };
   const all = [...Object.entries({ ...fields, ...parentOf(call), act: JSON.stringify(act) }), ...actFieldsOf(act)];
   return String(new URLSearchParams(all.map(([name, value]): [string, string] => [name, String(value)])));
 }
@@ -84,13 +85,13 @@ export function responseText(status: number, body: string): string {
   return shown === '' ? `HTTP ${status}` : `HTTP ${status}: ${shown}`;
 }
 
-export const overHttp =
+export const httpHookTransport =
   (base: () => Promise<string>, secret: () => string | undefined): Transport =>
   async (hook, call, signal) => {
     const url = `${(await base()).replace(/\/$/, '')}/${hookFor(hook, call).toLowerCase()}`;
     const secretValue = secret();
     const options = { method: 'POST', headers: { ...FORM, ...secretHeader(secretValue) }, signal };
-    const { status, headers, text: body } = await fetchText(url, options, formOf(call));
+    const { status, headers, text: body } = await fetchText(url, options, formOfHookCall(call));
     const outcome = STATUSES[status];
     const response = () => responseText(status, secretValue ? body.replaceAll(secretValue, '***') : body);
     if (outcome === undefined) throw new Error(response());
@@ -98,11 +99,11 @@ export const overHttp =
     return outcome === 'refused' ? { outcome, reference, response: response() } : { outcome, reference };
   };
 
-export const lineFor = (id: number, hook: HookName, call: HookCall): string =>
-  `${id} ${hookFor(hook, call).toLowerCase()} ${formOf(call)}\n`;
+export const stdioLineOfHookCall = (id: number, hook: HookName, call: HookCall): string =>
+  `${id} ${hookFor(hook, call).toLowerCase()} ${formOfHookCall(call)}\n`;
 
 /** Parses a line of the hooks' stdout, or returns undefined if it is no response. `callWithTimeout` refuses a word that is no outcome. */
-export function answerIn(line: string): (HookResponse & { readonly id: number }) | undefined {
+export function parseStdioResponse(line: string): (HookResponse & { readonly id: number }) | undefined {
   const [, id, word = '', reference = ''] = /^(\d+) (\S+) ?(.*)$/.exec(line.trim()) ?? [];
   return id === undefined ? undefined : { id: Number(id), outcome: word.replace('-', ' ') as Outcome, reference };
 }
@@ -116,7 +117,7 @@ export async function callWithTimeout(
 ): Promise<HookResponse> {
   const timeout = new AbortController();
   const { signal } = timeout;
-  const cancel = afterWaiting(timeoutMs, () => timeout.abort());
+  const cancel = setStallTolerantTimeout(timeoutMs, () => timeout.abort());
   try {
     const response = await send(hook, call, signal);
     refuseLongReference(response.reference);

@@ -3,9 +3,9 @@
  * each one that fails after `reserve` has put a hold on a customer's money. `prepare.ts` calls `applies` and `check` before it reserves, and
  * `noteUndone` when it releases the reservation of a failed prepare. On a virtual clock, which may stand still, the control is off.
  */
-import { notNow } from './answers.ts';
+import { retryableError } from './answers.ts';
 import type { CommonParts } from './common-parts.ts';
-import { handleIdOf, type Presented } from './handles.ts';
+import { handleIdOf, type RequestWithHandle } from './handles.ts';
 import { type Child, childKey } from './journal.ts';
 import { KitPart } from './part.ts';
 
@@ -32,7 +32,7 @@ export class Admission extends KitPart<CommonParts> {
   }
 
   /** Whether `check` must be called: something has failed lately, and this prepare would reserve. */
-  applies(request: Presented): boolean {
+  applies(request: RequestWithHandle): boolean {
     const { journal, clock, log, handles } = this.sink;
     const hasRecentFailure = log.hasFailed || this.hasTooManyPendingReleases(request) || this.isPausing(request);
     if (!hasRecentFailure || clock.isVirtual || journal.get(request) !== undefined) return false;
@@ -40,21 +40,22 @@ export class Admission extends KitPart<CommonParts> {
   }
 
   /** Throws the error response if nothing may be reserved now. Call it only if `applies` is true. */
-  async check(request: Presented): Promise<void> {
+  async check(request: RequestWithHandle): Promise<void> {
     const { journal, log } = this.sink;
     // An unconfirmed release may leave something reserved for this child.
-    const isDefinite = journal.owedBy(request).length === 0;
+    const isDefinite = journal.unconfirmedReleasesOf(request).length === 0;
     if (this.hasTooManyPendingReleases(request))
-      throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', { isDefinite });
-    if (this.isPausing(request)) throw notNow('NOT_NOW', 'its last reservations were in vain', { isDefinite });
+      throw retryableError('NOT_NOW', 'the provider has not confirmed earlier releases', { isDefinite });
+    if (this.isPausing(request)) throw retryableError('NOT_NOW', 'its last reservations were in vain', { isDefinite });
     if (log.hasFailed && (await log.read(request)) === 'unreachable')
-      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite });
+      throw retryableError('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite });
   }
 
   private hasTooManyPendingReleases(child: Child): boolean {
     const { journal } = this.sink;
     return (
-      journal.owed.size >= MAX_PENDING_RELEASES.inAll || journal.owedBy(child).length >= MAX_PENDING_RELEASES.byChild
+      journal.owed.size >= MAX_PENDING_RELEASES.inAll ||
+      journal.unconfirmedReleasesOf(child).length >= MAX_PENDING_RELEASES.byChild
     );
   }
 

@@ -1,12 +1,12 @@
 /** Alerts an operator, through the callback `alert` of the sink's options. `sendAlert` alerts at once, and `Reminders` at a later time. */
 import type { KitClock } from './clock.ts';
-import type { NamedReservation, Notice } from './journal.ts';
+import type { ChildAlert, NamedReservation } from './journal.ts';
 import type { Alert, KitDependencies } from './options.ts';
 import { KitPart } from './part.ts';
-import { keyOfChild } from './provider-key.ts';
+import { providerKeyOfChild } from './provider-key.ts';
 
 /** Builds an alert that has all the ids which are needed to find the child at the provider. */
-export function alertAbout(child: NamedReservation, reasonCode: string, message: string): Notice {
+export function alertAbout(child: NamedReservation, reasonCode: string, message: string): ChildAlert {
   const { compositeId, childId, handleId, reservationId, reservationReference } = child;
   return {
     compositeId,
@@ -14,16 +14,16 @@ export function alertAbout(child: NamedReservation, reasonCode: string, message:
     message,
     childId,
     handleId,
-    key: keyOfChild(child),
+    key: providerKeyOfChild(child),
     reservationId,
     reservationReference,
   };
 }
 
 /** Sends an alert. Returns false if that has failed or timed out, so that the caller must send it again. */
-export async function raise(outside: KitDependencies, alert: Alert): Promise<boolean> {
+export async function sendAlert(outside: KitDependencies, alert: Alert): Promise<boolean> {
   try {
-    await outside.inTime(outside.alert(alert));
+    await outside.withTimeout(outside.alert(alert));
     return true;
   } catch (error) {
     outside.warn('an alert failed', error, { compositeId: alert.compositeId });
@@ -60,7 +60,7 @@ export class Reminders extends KitPart<{ readonly outside: KitDependencies; read
     // A virtual clock has no `source`.
     if (this.isStopped || clock.source === undefined) return;
     const cancel = clock.source.at(time, async () => {
-      const wasSent = await raise(outside, alert());
+      const wasSent = await sendAlert(outside, alert());
       if (!wasSent && this.pending.get(name) === cancel) this.arm(name, clock.nextRetry(), alert);
     });
     this.pending.set(name, cancel);

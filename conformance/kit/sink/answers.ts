@@ -18,14 +18,14 @@ export const INVALID_HANDLE = 'EF-040';
 /** The draft's code for a handle that has expired or was revoked. */
 export const STALE_HANDLE = 'EF-041';
 /** The draft's code for a handle whose act is not the staged one. */
-export const ANOTHER_ACT = 'EF-023';
+export const ACT_DIGEST_MISMATCH = 'EF-023';
 /** The draft's code for an outage of the store of consumed handles. */
 export const CONSUME_STORE_DOWN = 'EF-081';
 
 export const rejected = (reasonCode: string): StateResponse => ({ decision: 'REJECTED', reasonCode });
 
 /** Returns the reason code of a state. HOLD is the only state that has one (CEF-COD-05). */
-export const codeOf = (state: string): Pick<StateResponse, 'reasonCode'> =>
+export const reasonCodeOfState = (state: string): Pick<StateResponse, 'reasonCode'> =>
   state === 'HOLD' ? { reasonCode: 'EF-048' } : {};
 
 type ReceiptIssuer = { readonly outside: { readonly sinkId: string }; readonly clock: { now(): number } };
@@ -35,14 +35,14 @@ export function withReceipt({ outside, clock }: ReceiptIssuer, entry: ChildEntry
   const { compositeId, compositeDigest, childId, handleId, actDigest, effectId } = entry;
   const [{ sinkId }, at] = [outside, clock.now()];
   const receipt = { sinkId, compositeId, compositeDigest, childId, handleId, decision, actDigest, at };
-  return { decision, ...codeOf(decision), receipt: effectId ? { ...receipt, effectId } : receipt };
+  return { decision, ...reasonCodeOfState(decision), receipt: effectId ? { ...receipt, effectId } : receipt };
 }
 
 /** Builds an error after which the caller may try again. `isDefinite` promises that nothing has happened and nothing stays reserved. */
-export function notNow(reasonCode: string, message: string, { isDefinite }: { isDefinite: boolean }): Refusal {
+export function retryableError(reasonCode: string, message: string, { isDefinite }: { isDefinite: boolean }): Refusal {
   const kind = isDefinite ? 'definite' : 'indefinite';
   return new Refusal({ code: ERROR_CODES[kind], message, data: { kind, reasonCode } });
 }
 
-export const noMethod = (method: string): Refusal =>
+export const methodNotFoundError = (method: string): Refusal =>
   new Refusal({ code: ERROR_CODES.methodNotFound, message: `no method ${method}` });

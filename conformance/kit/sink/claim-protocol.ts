@@ -63,7 +63,7 @@ export async function winsClaim(ports: ClaimPorts, saved: SinkIdClaim, isFirstTi
  * Claims without a contest, for a journal that was restored from a backup. It only shuts out the journals that have no
  * claim yet.
  */
-export async function takeOver(ports: ClaimPorts): Promise<void> {
+export async function claimWithoutContest(ports: ClaimPorts): Promise<void> {
   await ports.take(0);
   await ports.take('door');
   await ports.save({ phase: 'confirmed' });

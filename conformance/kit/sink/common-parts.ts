@@ -4,10 +4,10 @@ import type { KitClock } from './clock.ts';
 import type { Handles } from './handles.ts';
 import type { KitJournal } from './journal.ts';
 import type { LogClient } from './log-client.ts';
-import type { Losses } from './losses.ts';
+import type { JournalLosses } from './losses.ts';
 import type { KitDependencies } from './options.ts';
 import type { Provider } from './provider.ts';
-import type { Unsettled } from './unsettled.ts';
+import type { UnsettledAlerts } from './unsettled.ts';
 
 export interface CommonParts {
   readonly outside: KitDependencies;
@@ -15,8 +15,8 @@ export interface CommonParts {
   readonly journal: KitJournal;
   readonly handles: Handles;
   readonly log: LogClient;
-  readonly losses: Losses;
+  readonly losses: JournalLosses;
   readonly provider: Provider;
   readonly reminders: Reminders;
-  readonly unsettled: Unsettled;
+  readonly unsettled: UnsettledAlerts;
 }

@@ -6,24 +6,31 @@
  * whose field `reversedBy` locks the effect for one compensation. `kit.ts` calls `receive` under the lock of the compensation's own child. `effects.post`
  * stores the entry that it gets, and makes one attempt. `handles.liveAct` is the staged act.
  */
-import { CONSUME_STORE_DOWN, INVALID_HANDLE, notNow, rejected, type StateResponse, withReceipt } from './answers.ts';
+import {
+  CONSUME_STORE_DOWN,
+  INVALID_HANDLE,
+  rejected,
+  retryableError,
+  type StateResponse,
+  withReceipt,
+} from './answers.ts';
 import type { CommonParts } from './common-parts.ts';
 import type { EffectPoster } from './effects.ts';
-import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
+import { fieldsOfHandle, handleIdOf, type RequestWithHandle } from './handles.ts';
 import { type Child, type ChildEntry, isPosting } from './journal.ts';
 import { KitPart } from './part.ts';
 import { newEntry } from './prepare.ts';
 
 /** Returns the child whose effect the handle is to reverse, or undefined if it is not the handle of a compensation (CEF-CMP-15). */
-export function originalOf({ handle, childId }: Presented): Child | undefined {
+export function originalChildOf({ handle, childId }: RequestWithHandle): Child | undefined {
   const { parent } = fieldsOfHandle(handle);
   return typeof parent === 'string' ? { compositeId: parent, childId } : undefined;
 }
 
 export class Compensations extends KitPart<CommonParts & { readonly effects: EffectPoster }> {
-  async receive(message: Presented): Promise<StateResponse> {
+  async receive(message: RequestWithHandle): Promise<StateResponse> {
     const { journal, effects } = this.sink;
-    const [original, known] = [originalOf(message), journal.get(message)];
+    const [original, known] = [originalChildOf(message), journal.get(message)];
     if (original === undefined) return rejected(INVALID_HANDLE);
     // A compensation that has begun is recognized by its handle's id. It is not verified again, since the handle may have expired.
     const isAnother = known?.handleId !== handleIdOf(message) || known.parent !== original.compositeId;
@@ -41,7 +48,7 @@ export class Compensations extends KitPart<CommonParts & { readonly effects: Eff
    * - If it was, admitting it is safe. A suspect journal looks up before it posts, and so finds the reversal again.
    * - If not, another one may have been made. The compensation is then *in doubt*: an operator is alerted, and the caller gets an error.
    */
-  private async begin(message: Presented, original: Child): Promise<StateResponse> {
+  private async begin(message: RequestWithHandle, original: Child): Promise<StateResponse> {
     const { journal, handles, effects, losses } = this.sink;
     const originalEntry = journal.get(original);
     const seemsUnreversed = originalEntry?.state === 'EFFECTUATED' && originalEntry.reversedBy === undefined;
@@ -57,13 +64,13 @@ export class Compensations extends KitPart<CommonParts & { readonly effects: Eff
    * the rejection that it could be mistaken for. Nothing is awaited between reading the original's entry and locking
    * it, so only one of two compensations is admitted.
    */
-  async admit(message: Presented, original: Child): Promise<StateResponse> {
+  async admit(message: RequestWithHandle, original: Child): Promise<StateResponse> {
     const { journal, handles, effects, losses } = this.sink;
     const [code, handleId, originalEntry] = [handles.verify(message), handleIdOf(message), journal.get(original)];
     // 1. The sink must be able to tell whether the handle is good.
-    if (code === CONSUME_STORE_DOWN) throw notNow(code, 'the consume store is down', { isDefinite: true });
+    if (code === CONSUME_STORE_DOWN) throw retryableError(code, 'the consume store is down', { isDefinite: true });
     const wouldReject = code !== 'ok' || originalEntry === undefined;
-    if (losses.areSuspected && wouldReject && handles.isGenuine(message)) return losses.throwInDoubt(message);
+    if (losses.areSuspected && wouldReject && handles.isSignedForChild(message)) return losses.throwInDoubt(message);
     // 2. The handle must be good, unused, and not taken by another child.
     if (code !== 'ok') return rejected(code);
     if (journal.consumed.has(handleId)) return rejected(INVALID_HANDLE);
@@ -71,7 +78,7 @@ export class Compensations extends KitPart<CommonParts & { readonly effects: Eff
     if (!ownsHandle) return rejected(INVALID_HANDLE);
     // 3. The original must have a confirmed effect, which nothing has reversed.
     if (originalEntry !== undefined && isPosting(originalEntry))
-      throw notNow('NOT_NOW', 'the effect is not confirmed yet', { isDefinite: true });
+      throw retryableError('NOT_NOW', 'the effect is not confirmed yet', { isDefinite: true });
     if (originalEntry?.state !== 'EFFECTUATED' || originalEntry.reversedBy !== undefined) {
       journal.consume(handleId);
       return rejected(originalEntry?.reversedBy === undefined ? 'NO_EFFECT' : 'ALREADY_REVERSED');
@@ -83,7 +90,7 @@ export class Compensations extends KitPart<CommonParts & { readonly effects: Eff
   }
 
   /** Builds the compensation's entry, with the ids by which the hook `reverse` finds the original effect. */
-  private reversalOf(message: Presented, originalEntry: ChildEntry): ChildEntry {
+  private reversalOf(message: RequestWithHandle, originalEntry: ChildEntry): ChildEntry {
     const { handles, effects } = this.sink;
     const { compositeId: parent, effectId, reservationId: parentReservationId } = originalEntry;
     const parentKey = effects.idempotencyKey(originalEntry);
@@ -96,11 +103,11 @@ export class Compensations extends KitPart<CommonParts & { readonly effects: Eff
   /**
    * Reports how the post has ended. If the provider has refused it, the effect is unlocked for another compensation.
    */
-  answer(message: Presented, original: Child): StateResponse {
+  answer(message: RequestWithHandle, original: Child): StateResponse {
     const { journal } = this.sink;
     const entry = journal.get(message) as ChildEntry;
     if (isPosting(entry))
-      throw notNow('NOT_NOW', 'the provider has not confirmed the reversal yet', { isDefinite: false });
+      throw retryableError('NOT_NOW', 'the provider has not confirmed the reversal yet', { isDefinite: false });
     if (entry.state === 'EFFECTUATED') return withReceipt(this.sink, entry, entry.state);
     this.unlockEffect(original, entry);
     return rejected('ACT_REFUSED');

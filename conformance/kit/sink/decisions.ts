@@ -2,7 +2,7 @@
  * Carries out what the log has decided for a child that has promised. `timers.ts` calls `timerFires`, and `messages.ts` calls `obey` after its own
  * read. Only the log ends a promise: a timeout is a reason to ask the log, and never to release (CEF-TIM-01 to CEF-TIM-07).
  */
-import { alertAbout, raise } from './alerts.ts';
+import { alertAbout, sendAlert } from './alerts.ts';
 import type { CommonParts } from './common-parts.ts';
 import type { EffectPoster } from './effects.ts';
 import type { ChildEntry } from './journal.ts';
@@ -48,7 +48,8 @@ export class Decisions extends KitPart<
    */
   async hold(entry: ChildEntry): Promise<void> {
     const { outside, journal, clock } = this.sink;
-    const alerted = entry.alerted || (await raise(outside, alertAbout(entry, 'EF-048', 'the log cannot be reached')));
+    const alerted =
+      entry.alerted || (await sendAlert(outside, alertAbout(entry, 'EF-048', 'the log cannot be reached')));
     journal.put({ ...entry, state: 'HOLD', retryAt: clock.nextRetry(), alerted });
   }
 

@@ -4,7 +4,7 @@
  */
 import type { Setting } from '../contract/decision-log.ts';
 import { SettingsWatch, UNSAFE_SETTING } from '../settings-watch.ts';
-import { notNow } from './answers.ts';
+import { retryableError } from './answers.ts';
 import type { CommonParts } from './common-parts.ts';
 import { KitPart } from './part.ts';
 
@@ -34,7 +34,7 @@ export class Durability extends KitPart<CommonParts> {
       store,
       accepted,
       alert,
-      read: async () => outside.inTime(read()),
+      read: async () => outside.withTimeout(read()),
       now: () => clock.now(),
       warn: (what, error) => outside.warn(what, error, {}),
     });
@@ -46,6 +46,6 @@ export class Durability extends KitPart<CommonParts> {
   async require(isDefinite: boolean): Promise<void> {
     const objections = await Promise.all(this.watches.map((watch) => watch.check()));
     const objection = objections.find((each) => each !== undefined);
-    if (objection !== undefined) throw notNow(UNSAFE_SETTING, objection, { isDefinite });
+    if (objection !== undefined) throw retryableError(UNSAFE_SETTING, objection, { isDefinite });
   }
 }

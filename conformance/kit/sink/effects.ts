@@ -3,20 +3,22 @@
  * says POSTING before each attempt, all attempts use one key, and a retry looks the effect up first. The result of an attempt is `accepted`,
  * `refused` (permanently), or `open`, after which `timers.ts` calls `post` again.
  */
-import { alertAbout, raise } from './alerts.ts';
+import { alertAbout, sendAlert } from './alerts.ts';
 import type { CommonParts } from './common-parts.ts';
 import type { ChildEntry } from './journal.ts';
 import { KitPart } from './part.ts';
 import type { PostAttemptResult } from './provider.ts';
 import type { Retries } from './retries.ts';
-import type { Unposted } from './unposted.ts';
+import type { UnconfirmedPostAlerts } from './unposted.ts';
 
 export interface ProviderEvent {
   readonly type: string;
   readonly idempotencyKey?: string;
 }
 
-export class EffectPoster extends KitPart<CommonParts & { readonly unposted: Unposted; readonly retries: Retries }> {
+export class EffectPoster extends KitPart<
+  CommonParts & { readonly unposted: UnconfirmedPostAlerts; readonly retries: Retries }
+> {
   /**
    * Makes one attempt. A retry needs one of the slots of `retries.ts`, and keeps it for both its look-up and its post. If the retry waited between
    * the two, the look-up's `absent` might be out of date.
@@ -82,7 +84,7 @@ export class EffectPoster extends KitPart<CommonParts & { readonly unposted: Unp
   async cannotPost(entry: ChildEntry): Promise<void> {
     const { outside, journal, unsettled } = this.sink;
     const alert = alertAbout(entry, 'CANNOT_POST', 'the provider refused for good');
-    if (!(await raise(outside, alert))) return this.record(entry, { kind: 'open' });
+    if (!(await sendAlert(outside, alert))) return this.record(entry, { kind: 'open' });
     journal.put({ ...entry, state: 'CANNOT_POST', retryAt: null });
     unsettled.keep(alert, true);
   }

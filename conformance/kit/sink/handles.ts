@@ -13,7 +13,7 @@ import type { KitDependencies } from './options.ts';
 import { KitPart } from './part.ts';
 
 /** The params that prepare, commit and abort have in common. The handle is not verified yet, and may be any value. */
-export interface Presented extends Child {
+export interface RequestWithHandle extends Child {
   readonly compositeDigest: string;
   readonly handle: unknown;
   /** The coordinator's copy of the act, which the sink must not trust. */
@@ -32,7 +32,7 @@ const hasSignature = (handle: unknown): handle is Signed =>
   isObject(handle) && isObject(handle.signature) && typeof handle.signature.value === 'string';
 
 /** Returns the id of the handle, or an empty string if it has none. */
-export const handleIdOf = ({ handle }: Presented): string => {
+export const handleIdOf = ({ handle }: RequestWithHandle): string => {
   const { handleId } = fieldsOfHandle(handle);
   return typeof handleId === 'string' ? handleId : '';
 };
@@ -51,11 +51,11 @@ export class Handles extends KitPart<{
     return this.sink.journal.counters.get('generation') ?? 1;
   }
 
-  verify(presented: Presented): Verification {
+  verify(presented: RequestWithHandle): Verification {
     return verifyHandle(presented.handle, this.expected(presented), this.keys).verification;
   }
 
-  expected(presented: Presented): ExpectedBinding {
+  expected(presented: RequestWithHandle): ExpectedBinding {
     const { compositeId, compositeDigest, childId } = presented;
     const act = this.liveAct(presented) as JsonValue | undefined;
     const bound = { act, sinkId: this.sink.outside.sinkId, compositeId, compositeDigest, childId };
@@ -64,7 +64,7 @@ export class Handles extends KitPart<{
   }
 
   /** Returns the act that is staged for the child, whatever the coordinator's hint says (CEF-PRE-01, CEF-PRE-02). */
-  liveAct(presented: Presented): object | undefined {
+  liveAct(presented: RequestWithHandle): object | undefined {
     return this.sink.journal.staged.get(this.sink.journal.keyOf(presented));
   }
 
@@ -73,7 +73,7 @@ export class Handles extends KitPart<{
   }
 
   /** Whether the handle is signed by the issuer (the key use `ped`) and bound to the message's child, whatever is staged and whatever the time. */
-  isGenuine(presented: Presented): boolean {
+  isSignedForChild(presented: RequestWithHandle): boolean {
     const { handle } = presented;
     const fields = fieldsOfHandle(handle);
     return (

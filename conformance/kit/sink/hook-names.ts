@@ -5,7 +5,7 @@
  */
 import { isObject } from '../../io/values.ts';
 import type { Answering, AnyAct, HookCall, Hooks } from './hooks.ts';
-import { keyOf } from './provider-key.ts';
+import { providerKeyOf } from './provider-key.ts';
 
 /**
  * What every hook is given. docs/hooks.md explains the fields. `Act` is the type of your acts, which the kit does not check. The kit's
@@ -31,19 +31,19 @@ export type SinkHooks<Act = AnyAct> = {
   readonly reverse?: Hook<'reverse', Act>;
 };
 
-export const fieldsOf = (call: HookCall): Pick<HookFields, 'key' | 'reference' | 'seconds'> => ({
-  key: keyOf(call),
+export const vendorFieldsOfCall = (call: HookCall): Pick<HookFields, 'key' | 'reference' | 'seconds'> => ({
+  key: providerKeyOf(call),
   reference: call.reservationReference,
   seconds: Math.ceil(call.holdMs / 1000),
 });
 
 /** The `key` under which the hooks have made the effect that is reversed. */
 export const parentKeyOf = ({ parentKey = '', parentReservationId = '' }: HookCall): string =>
-  keyOf({ reservationId: parentReservationId, idempotencyKey: parentKey });
+  providerKeyOf({ reservationId: parentReservationId, idempotencyKey: parentKey });
 
 const withFields = (call: HookCall): HookFields => ({
   ...call,
-  ...fieldsOf(call),
+  ...vendorFieldsOfCall(call),
   ...(call.parent !== undefined && { parentKey: parentKeyOf(call) }),
 });
 
@@ -54,7 +54,7 @@ const MISSPELT =
  * Wraps the vendor's hooks, so that the kit can call them. A field that is no function stays as it is, for the caller to refuse. It throws for a
  * misspelt `lookup`.
  */
-export function kitHooks(vendorHooks: SinkHooks): Hooks {
+export function adaptVendorHooks(vendorHooks: SinkHooks): Hooks {
   // A caller in JavaScript may pass any value, even undefined.
   const isContainer = typeof vendorHooks === 'function' || isObject(vendorHooks);
   const fieldAt = (name: string) => (isContainer ? Reflect.get(vendorHooks, name) : undefined);

@@ -9,12 +9,12 @@
  */
 import type { Register } from '../contract/decision-log.ts';
 import type { Reminders } from './alerts.ts';
-import { notNow } from './answers.ts';
-import { type ClaimPorts, claimRegisterOf, takeOver, winsClaim } from './claim-protocol.ts';
+import { retryableError } from './answers.ts';
+import { type ClaimPorts, claimRegisterOf, claimWithoutContest, winsClaim } from './claim-protocol.ts';
 import type { KitClock } from './clock.ts';
 import type { KitJournal } from './journal.ts';
 import type { LogClient } from './log-client.ts';
-import type { Losses } from './losses.ts';
+import type { JournalLosses } from './losses.ts';
 import type { KitDependencies } from './options.ts';
 import { KitPart } from './part.ts';
 
@@ -40,7 +40,7 @@ export class JournalClaim extends KitPart<{
   readonly outside: KitDependencies;
   readonly journal: KitJournal;
   readonly log: LogClient;
-  readonly losses: Losses;
+  readonly losses: JournalLosses;
   readonly clock: KitClock;
   readonly reminders: Reminders;
 }> {
@@ -79,10 +79,10 @@ export class JournalClaim extends KitPart<{
     await this.updateStatus();
     if (this.status === 'unknown') {
       if ((await log.read(composite)) === 'unreachable')
-        throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
+        throw retryableError('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
       await this.updateStatus();
     }
-    if (this.status === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
+    if (this.status === 'foreign') throw retryableError(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
     if (this.isOwn) return;
     /** A log may serve only the composites that it has been told of. */
     this.unchecked++;
@@ -96,7 +96,7 @@ export class JournalClaim extends KitPart<{
   async requireForPost(): Promise<void> {
     const isFirstContact = this.status === 'unknown' && !this.sink.journal.hasHadClaim;
     if (isFirstContact && !this.isRefusedByLog) await this.updateStatus();
-    if (this.status === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
+    if (this.status === 'foreign') throw retryableError(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
     if (!isFirstContact || this.isOwn) return;
     this.letThrough();
     this.notePromise(NO_LOG);
@@ -149,7 +149,7 @@ export class JournalClaim extends KitPart<{
         return (await winsClaim(ports, journal.claimIn(identity), value === 'EMPTY')) ? 'own' : 'foreign';
       // The journal is suspect: it may have lost records, as after a restore from a backup. Its record of the claim may be among
       // them, and it would then be shut out for ever.
-      await takeOver(ports);
+      await claimWithoutContest(ports);
       return 'own';
     } catch (error) {
       if (error instanceof NoAnswer) return 'unknown';

@@ -68,7 +68,7 @@ export interface ObeyedDecision extends NamedReservation, Register {
 }
 
 /** An alert about a child that only an operator can settle. */
-export type Notice = Alert & Child;
+export type ChildAlert = Alert & Child;
 
 /** The ids of what a message or a timer is about. They say which rows the work needs. */
 export type WorkIds = Child & { readonly compositeDigest?: string; readonly handleId?: string };
@@ -92,9 +92,9 @@ interface About {
 const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
 
 /** Whether the child has promised, and does not know the decision yet. */
-export const isOpen = ({ state }: ChildEntry): boolean => state === 'PREPARED' || state === 'HOLD';
+export const awaitsDecision = ({ state }: ChildEntry): boolean => state === 'PREPARED' || state === 'HOLD';
 export const isPosting = ({ state }: ChildEntry): boolean => state === 'POSTING';
-export const isReserved = (entry: ChildEntry): boolean => isOpen(entry) || isPosting(entry);
+export const isReserved = (entry: ChildEntry): boolean => awaitsDecision(entry) || isPosting(entry);
 
 /** Joins two ids to a key. An id may contain any character, so the separator is escaped in the first one. */
 const joinIds = (first: string, second: string): string => `${first.replace(/[%/]/g, encodeURIComponent)}/${second}`;
@@ -120,7 +120,7 @@ export class KitJournal extends KitPart<{
   /** The unconfirmed releases, by the id of the reservation. */
   readonly owed = this.rows.table<OwedRelease>('owed', allAreLive);
   /** The alerts that an operator has not settled yet, by child. */
-  readonly unsettled = this.rows.table<Notice>('unsettled', allAreLive);
+  readonly unsettled = this.rows.table<ChildAlert>('unsettled', allAreLive);
   /** The `registerId` of the log that has responded first, by composite and digest. */
   readonly registers = this.rows.table<string>('registers', noneIsLive);
   /** The latest decisions, by the last digits of their numbers (`recent-decisions.ts`). */
@@ -249,7 +249,7 @@ export class KitJournal extends KitPart<{
     if (names?.delete(reservation.reservationId) && names.size === 0) this.owedByChild.delete(this.keyOf(reservation));
   }
 
-  owedBy(child: Child): readonly OwedRelease[] {
+  unconfirmedReleasesOf(child: Child): readonly OwedRelease[] {
     return [...(this.owedByChild.get(this.keyOf(child)) ?? [])].flatMap((name) => this.owed.get(name) ?? []);
   }
 

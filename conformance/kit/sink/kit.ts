@@ -11,21 +11,28 @@
 
 import { isObject } from '../../io/values.ts';
 import { ERROR_CODES, Refusal } from '../contract/errors.ts';
-import { readMessage } from '../contract/read-as.ts';
+import { parseMessageIgnoringNulls } from '../contract/read-as.ts';
 import { type Capabilities, SINK_METHODS, type SinkParams } from '../contract/sink-methods.ts';
 import { Admission } from './admission.ts';
 import { Reminders } from './alerts.ts';
-import { codeOf, INVALID_HANDLE, noMethod, notNow, rejected, type StateResponse } from './answers.ts';
+import {
+  INVALID_HANDLE,
+  methodNotFoundError,
+  reasonCodeOfState,
+  rejected,
+  retryableError,
+  type StateResponse,
+} from './answers.ts';
 import { KitClock } from './clock.ts';
-import { Compensations, originalOf } from './compensations.ts';
+import { Compensations, originalChildOf } from './compensations.ts';
 import { Decisions } from './decisions.ts';
 import { Durability } from './durability.ts';
 import { EffectPoster, type ProviderEvent } from './effects.ts';
-import { Handles, handleIdOf, type Presented } from './handles.ts';
+import { Handles, handleIdOf, type RequestWithHandle } from './handles.ts';
 import { type Child, type ChildEntry, KitJournal } from './journal.ts';
 import { JournalClaim } from './journal-claim.ts';
 import { LogClient } from './log-client.ts';
-import { Losses } from './losses.ts';
+import { JournalLosses } from './losses.ts';
 import { Messages } from './messages.ts';
 import { Mitigation } from './mitigation.ts';
 import { openChildren } from './open-children.ts';
@@ -36,9 +43,9 @@ import { RecentDecisions } from './recent-decisions.ts';
 import { Reservations } from './reservations.ts';
 import { Retries } from './retries.ts';
 import { Timers } from './timers.ts';
-import { Turns } from './turns.ts';
-import { Unposted } from './unposted.ts';
-import { Unsettled } from './unsettled.ts';
+import { ChildLocks } from './turns.ts';
+import { UnconfirmedPostAlerts } from './unposted.ts';
+import { UnsettledAlerts } from './unsettled.ts';
 
 export interface Staged extends Child {
   readonly act: object;
@@ -53,7 +60,7 @@ const METHODS = { ...SINK_METHODS, 'sink.settle': SINK_METHODS['sink.status'] };
 /** Returns the params as the method's schema reads them, or throws. Only a kit under test reads those of `initialize`. */
 function validatedParams(method: string, params: unknown): unknown {
   if (method === 'initialize' || !Object.hasOwn(METHODS, method)) return params;
-  const read = readMessage<unknown>(METHODS[method as keyof typeof METHODS].params, params ?? {});
+  const read = parseMessageIgnoringNulls<unknown>(METHODS[method as keyof typeof METHODS].params, params ?? {});
   if (read.success) return read.data;
   const problems = read.error.issues.map(({ path, message }) => `${path.join('.') || 'params'}: ${message}`);
   throw new Refusal({ code: ERROR_CODES.invalidParams, message: problems.join('; ') });
@@ -68,25 +75,25 @@ export class Kit implements Sink {
   readonly journal: KitJournal = new KitJournal(this);
   readonly handles: Handles = new Handles(this);
   readonly log: LogClient = new LogClient(this);
-  readonly losses: Losses = new Losses(this);
+  readonly losses: JournalLosses = new JournalLosses(this);
   readonly claim: JournalClaim = new JournalClaim(this);
   readonly provider: Provider = new Provider(this);
   readonly clock: KitClock = new KitClock();
   readonly reminders: Reminders = new Reminders(this);
-  readonly unsettled: Unsettled = new Unsettled(this);
+  readonly unsettled: UnsettledAlerts = new UnsettledAlerts(this);
   readonly retries: Retries = new Retries(this);
   readonly admission: Admission = new Admission(this);
   readonly durability: Durability = new Durability(this);
   readonly reservations: Reservations = new Reservations(this);
   readonly effects: EffectPoster = new EffectPoster(this);
-  readonly unposted: Unposted = new Unposted(this);
+  readonly unposted: UnconfirmedPostAlerts = new UnconfirmedPostAlerts(this);
   readonly recent: RecentDecisions = new RecentDecisions(this);
   readonly decisions: Decisions = new Decisions(this);
   readonly prepare: Prepare = new Prepare(this);
   readonly messages: Messages = new Messages(this);
   readonly mitigation: Mitigation = new Mitigation(this);
   readonly compensations: Compensations = new Compensations(this);
-  readonly turns: Turns = new Turns(this);
+  readonly turns: ChildLocks = new ChildLocks(this);
   readonly timers: Timers = new Timers(this);
   /** Resolves once the journal has failed, after which the sink does nothing more. */
   readonly failed: Promise<Error> = this.journal.rows.failed;
@@ -123,7 +130,9 @@ export class Kit implements Sink {
       timers.arm(owed);
       reservations.watch(owed);
     }
-    this.resuming ??= Promise.all(journal.all().map((entry) => timers.unattended(entry, () => this.recover(entry))));
+    this.resuming ??= Promise.all(
+      journal.all().map((entry) => timers.serveInBackground(entry, () => this.recover(entry))),
+    );
     return this.resuming;
   }
 
@@ -149,13 +158,13 @@ export class Kit implements Sink {
 
   async handle(method: string, params: unknown): Promise<object> {
     await this.open();
-    if (this.closing !== undefined) throw notNow('CLOSED', 'the sink is shutting down', { isDefinite: true });
+    if (this.closing !== undefined) throw retryableError('CLOSED', 'the sink is shutting down', { isDefinite: true });
     try {
       return await this.serve(method, validatedParams(method, params) as never);
     } catch (error) {
       if (error instanceof Refusal) throw error;
       this.outside.warn(`${method} failed`, error, {});
-      throw notNow('INTERNAL', 'the sink has failed; its own log says why', { isDefinite: false });
+      throw retryableError('INTERNAL', 'the sink has failed; its own log says why', { isDefinite: false });
     }
   }
 
@@ -164,10 +173,10 @@ export class Kit implements Sink {
     const { journal, prepare, messages, mitigation, canReserve } = this;
     // The act of a compensation must never reach `reserve` or `post`. `originalChildOf` is defined only for the handle of a compensation.
     const mayReserveOrPost = method === 'sink.prepare' || method === 'sink.commit';
-    if (mayReserveOrPost && originalOf(params) !== undefined) return rejected(INVALID_HANDLE);
+    if (mayReserveOrPost && originalChildOf(params) !== undefined) return rejected(INVALID_HANDLE);
     switch (method) {
       case 'initialize':
-        return this.greeting();
+        return this.initializeResponse();
       case 'sink.stage':
         return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () =>
           this.stage(withCopiedAct(params)),
@@ -183,7 +192,7 @@ export class Kit implements Sink {
           canReserve ? messages.receive(params, 'ABORT') : messages.answer(params),
         );
       case 'sink.compensate':
-        if (!this.canReverse) throw noMethod(method);
+        if (!this.canReverse) throw methodNotFoundError(method);
         return this.inTurn(method, params, () => this.compensations.receive(params));
       case 'sink.status':
         return journal.rows.using([[journal.entries.name, journal.keyOf(params)]], () => this.status(params));
@@ -196,18 +205,22 @@ export class Kit implements Sink {
       case 'world.event':
         return this.event(params);
       default:
-        throw noMethod(method);
+        throw methodNotFoundError(method);
     }
   }
 
   /** Runs the work under the child's lock. Equal messages that wait for the lock share one run, and `textOf` tells which are equal. */
-  private inTurn(method: string, message: Presented, work: () => Promise<StateResponse>): Promise<StateResponse> {
+  private inTurn(
+    method: string,
+    message: RequestWithHandle,
+    work: () => Promise<StateResponse>,
+  ): Promise<StateResponse> {
     const textOf = () => JSON.stringify([method, message]);
     return this.timers.serveMessage({ ...message, handleId: handleIdOf(message) }, textOf, work);
   }
 
   /** Returns the response to `initialize`. */
-  greeting(): object {
+  initializeResponse(): object {
     const { name, sinkId } = this.outside;
     return { protocolVersion: '0.3', sink: { name, version: '1' }, sinkId, capabilities: this.capabilities() };
   }
@@ -237,7 +250,7 @@ export class Kit implements Sink {
   status(child: Child): object {
     const entry = this.journal.get(child);
     if (entry === undefined || entry.state === 'RESERVING') return { state: 'NEVER_PREPARED' };
-    return { state: entry.state, ...codeOf(entry.state), handleId: entry.handleId };
+    return { state: entry.state, ...reasonCodeOfState(entry.state), handleId: entry.handleId };
   }
 
   /** A revocation stops later prepares; it does not end a promise (CEF-PRE-10). The generation only rises, since retries come late. */

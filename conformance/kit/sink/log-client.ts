@@ -4,7 +4,7 @@
  */
 
 import { isObject } from '../../io/values.ts';
-import { type Held, type Register, valueIn } from '../contract/decision-log.ts';
+import { type Held, type Register, valueInLogResponse } from '../contract/decision-log.ts';
 import { ERROR_CODES } from '../contract/errors.ts';
 import { Slots } from '../slots.ts';
 import type { KitClock } from './clock.ts';
@@ -54,7 +54,7 @@ export class LogClient extends KitPart<{
   async readAnyRegister(register: Register): Promise<{ value: Held['value']; registerId: string } | undefined> {
     const answer = await this.ask('log.read', register);
     if (answer instanceof Error || typeof answer.registerId !== 'string') return undefined;
-    const value = valueIn(answer);
+    const value = valueInLogResponse(answer);
     return value && { value, registerId: answer.registerId };
   }
 
@@ -78,7 +78,7 @@ export class LogClient extends KitPart<{
   valueIn(register: Register, answer: LogAnswer | Error): LogValue {
     if (answer instanceof Error) return 'unreachable';
     if (this.isSameRegister(register, answer.registerId))
-      return valueIn(answer) ?? this.distrust(register, 'its value is none of EMPTY, COMMIT and ABORT');
+      return valueInLogResponse(answer) ?? this.distrust(register, 'its value is none of EMPTY, COMMIT and ABORT');
     return typeof answer.registerId === 'string'
       ? this.distrust(register, 'its registerId has changed, so the log was emptied or replaced')
       : this.distrust(register, 'it has no registerId: a text that changes if the log ever loses its data');
@@ -122,7 +122,7 @@ export class LogClient extends KitPart<{
     if (!this.slots.tryTake() && !(await this.slots.wait())) return new Error('the log is silent');
     const [answersBefore, began] = [this.answers, clock.now()];
     try {
-      const answer = await outside.inTime(outside.askLog(method, params));
+      const answer = await outside.withTimeout(outside.askLog(method, params));
       this.answers++;
       return isObject(answer) ? answer : {};
     } catch (error) {

@@ -12,24 +12,26 @@
  * record, and then call `alert…`, or `throw…` to alert and respond at once.
  */
 import { randomUUID } from 'node:crypto';
-import { alertAbout, type Reminders, raise } from './alerts.ts';
-import { notNow } from './answers.ts';
+import { alertAbout, type Reminders, sendAlert } from './alerts.ts';
+import { retryableError } from './answers.ts';
 import type { KitClock } from './clock.ts';
-import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
-import { type Child, type ChildEntry, childKey, type Notice } from './journal.ts';
+import { fieldsOfHandle, handleIdOf, type RequestWithHandle } from './handles.ts';
+import { type Child, type ChildAlert, type ChildEntry, childKey } from './journal.ts';
 import type { KitDependencies } from './options.ts';
 import { KitPart } from './part.ts';
-import { keyOfChild } from './provider-key.ts';
-import type { Unsettled } from './unsettled.ts';
+import { providerKeyOfChild } from './provider-key.ts';
+import type { UnsettledAlerts } from './unsettled.ts';
 
 const JOURNAL_LOSS = 'JOURNAL_LOSS';
 /** The most children that each set below keeps, since a journal may stay suspect for months. This many keys take some tens of megabytes. */
 export const MAX_REMEMBERED = 250_000;
 const mayHaveLost = (what: string): string => `the journal may have lost ${what}: look it up at the provider`;
-const isCompensation = (child: Presented | ChildEntry): boolean =>
+const isCompensation = (child: RequestWithHandle | ChildEntry): boolean =>
   'handle' in child && fieldsOfHandle(child.handle).parent !== undefined;
 const inDoubt = () =>
-  notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', { isDefinite: false });
+  retryableError(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', {
+    isDefinite: false,
+  });
 
 function remember(latest: Set<string>, child: Child): void {
   latest.add(childKey(child));
@@ -38,11 +40,11 @@ function remember(latest: Set<string>, child: Child): void {
   latest.delete(oldest);
 }
 
-export class Losses extends KitPart<{
+export class JournalLosses extends KitPart<{
   readonly outside: KitDependencies;
   readonly clock: KitClock;
   readonly reminders: Reminders;
-  readonly unsettled: Unsettled;
+  readonly unsettled: UnsettledAlerts;
 }> {
   /**
    * Whether a COMMIT in the log proves that this sink has promised. Production sets it, since a real coordinator writes
@@ -101,18 +103,18 @@ export class Losses extends KitPart<{
       reasonCode: JOURNAL_LOSS,
       message: `the journal may have lost records: ${signOfLoss}`,
     };
-    if (!(await raise(outside, alert))) reminders.set('loss of records', clock.nextRetry(), () => alert);
+    if (!(await sendAlert(outside, alert))) reminders.set('loss of records', clock.nextRetry(), () => alert);
   }
 
   /**
    * Alerts that the journal may have lost a child. The alert has the provider's key only if nothing was reserved, since
    * the key then follows from the handle. Otherwise it follows from the id of the reservation, which is lost too.
    */
-  alertLostChild(child: Presented | ChildEntry): Promise<void> {
+  alertLostChild(child: RequestWithHandle | ChildEntry): Promise<void> {
     const { compositeId, childId } = child;
     const handleId = 'handle' in child ? handleIdOf(child) : child.handleId;
     const hasNoReservation = this.sink.outside.hooks.reserve === undefined || isCompensation(child);
-    const key = hasNoReservation && { key: keyOfChild({ reservationId: '', handleId }) };
+    const key = hasNoReservation && { key: providerKeyOfChild({ reservationId: '', handleId }) };
     return this.alertOnce({
       compositeId,
       reasonCode: JOURNAL_LOSS,
@@ -129,7 +131,7 @@ export class Losses extends KitPart<{
   }
 
   /** Alerts about the child, and throws the indefinite error that is its response. */
-  async throwInDoubt(child: Presented | ChildEntry): Promise<never> {
+  async throwInDoubt(child: RequestWithHandle | ChildEntry): Promise<never> {
     await this.alertLostChild(child);
     throw inDoubt();
   }
@@ -149,9 +151,9 @@ export class Losses extends KitPart<{
   }
 
   /** Alerts once for each child and process, and keeps the notice until an operator settles it. */
-  private async alertOnce(notice: Notice): Promise<void> {
+  private async alertOnce(notice: ChildAlert): Promise<void> {
     if (this.alerted.has(childKey(notice))) return;
     this.alerted.add(childKey(notice));
-    this.sink.unsettled.keep(notice, await raise(this.sink.outside, notice));
+    this.sink.unsettled.keep(notice, await sendAlert(this.sink.outside, notice));
   }
 }

@@ -3,18 +3,18 @@
  * `receive` under the child's lock.
  */
 import type { Decision } from '../../../model/names.ts';
-import { alertAbout, raise } from './alerts.ts';
-import { INVALID_HANDLE, notNow, rejected, type StateResponse, withReceipt } from './answers.ts';
+import { alertAbout, sendAlert } from './alerts.ts';
+import { INVALID_HANDLE, rejected, retryableError, type StateResponse, withReceipt } from './answers.ts';
 import type { CommonParts } from './common-parts.ts';
 import { ANOTHER_LOG, type Decisions } from './decisions.ts';
 import type { EffectPoster } from './effects.ts';
-import { handleIdOf, type Presented } from './handles.ts';
-import { type Child, type ChildEntry, isOpen } from './journal.ts';
+import { handleIdOf, type RequestWithHandle } from './handles.ts';
+import { awaitsDecision, type Child, type ChildEntry } from './journal.ts';
 import { KitPart } from './part.ts';
 
 export class Messages extends KitPart<CommonParts & { readonly decisions: Decisions; readonly effects: EffectPoster }> {
   /** `claimed` is the decision that the message claims. */
-  async receive(message: Presented, claimed?: Decision): Promise<StateResponse> {
+  async receive(message: RequestWithHandle, claimed?: Decision): Promise<StateResponse> {
     const entry = this.sink.journal.get(message);
     if (entry === undefined) return this.withoutPromise(message);
     if (entry.handleId !== handleIdOf(message)) return rejected(INVALID_HANDLE);
@@ -26,7 +26,7 @@ export class Messages extends KitPart<CommonParts & { readonly decisions: Decisi
   async advance(entry: ChildEntry, claimed?: Decision): Promise<void> {
     const { decisions, effects, log } = this.sink;
     if (entry.state === 'POSTING') return effects.post(entry);
-    if (!isOpen(entry)) return;
+    if (!awaitsDecision(entry)) return;
     const logValue = await log.read(entry);
     if (claimed === 'COMMIT' && logValue === 'EMPTY') await this.alertAnotherLog(entry);
     await decisions.obey(entry, logValue);
@@ -43,7 +43,7 @@ export class Messages extends KitPart<CommonParts & { readonly decisions: Decisi
     const message =
       "told to commit, but the log is EMPTY: give this sink the coordinator's log before the promise is due";
     const notice = alertAbout(entry, ANOTHER_LOG, message);
-    unsettled.keep(notice, await raise(outside, notice));
+    unsettled.keep(notice, await sendAlert(outside, notice));
   }
 
   /**
@@ -59,11 +59,11 @@ export class Messages extends KitPart<CommonParts & { readonly decisions: Decisi
    * If a suspect journal may have lost the promise, an operator is also alerted in 3 to 5, since a reservation may be
    * left. It cannot have lost one if the provider has refused the reservation, so rule 3 has two branches.
    */
-  async withoutPromise(message: Presented): Promise<StateResponse> {
+  async withoutPromise(message: RequestWithHandle): Promise<StateResponse> {
     const { journal, handles, log, losses } = this.sink;
     /** After a loss, a repeated prepare may have used up the handle of a promise. */
     const isUsedUp = journal.consumed.has(handleIdOf(message)) && !losses.areSuspected;
-    if (isUsedUp || !handles.isGenuine(message)) return rejected(INVALID_HANDLE);
+    if (isUsedUp || !handles.isSignedForChild(message)) return rejected(INVALID_HANDLE);
     const logValue = await log.read(message);
     const wasAskedToPromise = message.prepare !== false;
     const hasLostPromise = logValue === 'COMMIT' && losses.commitProvesPromise && wasAskedToPromise;
@@ -72,12 +72,12 @@ export class Messages extends KitPart<CommonParts & { readonly decisions: Decisi
       if (logValue === 'unreachable') return losses.throwInDoubt(message);
       await losses.alertLostChild(message);
     } else if (logValue === 'unreachable' && losses.areSuspected)
-      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: false });
+      throw retryableError('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: false });
     return logValue === 'COMMIT' || logValue === 'ABORT' ? this.tooLate(message) : { decision: 'NEVER_PREPARED' };
   }
 
   /** Uses up the handle of a child that was decided before it has promised. The code is the one that its late prepare would get. */
-  tooLate(message: Presented): StateResponse {
+  tooLate(message: RequestWithHandle): StateResponse {
     this.sink.journal.consume(handleIdOf(message));
     return rejected('LATE_PREPARE');
   }

@@ -3,7 +3,7 @@
  * unsettled alert. The list shows no act.
  */
 import { isReserved, type KitJournal, type OwedRelease } from './journal.ts';
-import { keyOfChild } from './provider-key.ts';
+import { providerKeyOfChild } from './provider-key.ts';
 
 function listItemOf(child: Omit<OwedRelease, 'retryAt'>, state: string): object {
   const { compositeId, childId, handleId, reservationId, reservationReference, attempts } = child;
@@ -11,7 +11,7 @@ function listItemOf(child: Omit<OwedRelease, 'retryAt'>, state: string): object 
     compositeId,
     childId,
     state,
-    key: keyOfChild(child),
+    key: providerKeyOfChild(child),
     handleId,
     reservationId,
     reservationReference,

@@ -103,7 +103,7 @@ export interface KitDependencies
   /** After so long, `withTimeout` rejects. It is absent on the harness's clock. */
   readonly timeoutMs?: number;
   /** Returns the result, or rejects after `timeoutMs`. */
-  inTime<T>(answer: T | Promise<T>): T | Promise<T>;
+  withTimeout<T>(answer: T | Promise<T>): T | Promise<T>;
   close(): Promise<void>;
 }
 

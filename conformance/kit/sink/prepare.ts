@@ -14,25 +14,25 @@
 import type { Verification } from '../../../model/names.ts';
 import type { Admission } from './admission.ts';
 import {
-  ANOTHER_ACT,
+  ACT_DIGEST_MISMATCH,
   INVALID_HANDLE,
-  notNow,
   rejected,
+  retryableError,
   STALE_HANDLE,
   type StateResponse,
   withReceipt,
 } from './answers.ts';
 import type { CommonParts } from './common-parts.ts';
 import type { Durability } from './durability.ts';
-import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
+import { fieldsOfHandle, handleIdOf, type RequestWithHandle } from './handles.ts';
 import { type Child, type ChildEntry, isReserved } from './journal.ts';
 import type { JournalClaim } from './journal-claim.ts';
 import { KitPart } from './part.ts';
 import type { HookResult } from './provider.ts';
-import { keyOfChild } from './provider-key.ts';
+import { providerKeyOfChild } from './provider-key.ts';
 import type { Reservations } from './reservations.ts';
 
-export interface PrepareRequest extends Presented {
+export interface PrepareRequest extends RequestWithHandle {
   readonly ttlMs: number;
 }
 
@@ -61,18 +61,18 @@ type Guards = { readonly admission: Admission; readonly claim: JournalClaim; rea
 export class Prepare extends KitPart<CommonParts & Guards & { readonly reservations: Reservations }> {
   async receive(request: PrepareRequest): Promise<StateResponse> {
     const { claim, admission, durability, journal, handles } = this.sink;
-    const needsClaim = !claim.isOwn && journal.get(request) === undefined && handles.isGenuine(request);
+    const needsClaim = !claim.isOwn && journal.get(request) === undefined && handles.isSignedForChild(request);
     if (needsClaim) await claim.require(request);
     if (admission.applies(request)) await admission.check(request);
     const wouldPromise = durability.isWatched && !isPromised(journal.get(request));
     // An error is definite only if no unconfirmed release may have left something reserved for the child.
-    if (wouldPromise) await durability.require(journal.owedBy(request).length === 0);
+    if (wouldPromise) await durability.require(journal.unconfirmedReleasesOf(request).length === 0);
     return this.ruleOutLoss(request);
   }
 
   private ruleOutLoss(request: PrepareRequest): Promise<StateResponse> {
     const { losses, journal, handles, log } = this.sink;
-    const mayBeLost = losses.areSuspected && journal.get(request) === undefined && handles.isGenuine(request);
+    const mayBeLost = losses.areSuspected && journal.get(request) === undefined && handles.isSignedForChild(request);
     if (!mayBeLost) return this.verify(request);
     return log
       .read(request)
@@ -91,7 +91,7 @@ export class Prepare extends KitPart<CommonParts & Guards & { readonly reservati
   isRepeat(request: PrepareRequest, code: Verification): boolean {
     return (
       this.sink.journal.get(request)?.handleId === handleIdOf(request) &&
-      ['ok', ANOTHER_ACT, STALE_HANDLE].includes(code)
+      ['ok', ACT_DIGEST_MISMATCH, STALE_HANDLE].includes(code)
     );
   }
 
@@ -132,7 +132,7 @@ export class Prepare extends KitPart<CommonParts & Guards & { readonly reservati
     if (outcome !== 'done') return this.withoutReservation(entry, outcome);
     const logValue = await this.sink.log.read(entry);
     if (logValue === 'unreachable')
-      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: await this.undo(entry) });
+      throw retryableError('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: await this.undo(entry) });
     if (logValue === 'COMMIT' && this.sink.losses.commitProvesPromise) return this.afterCommit(entry);
     if (logValue !== 'EMPTY') return this.tooLate(entry);
     if (!this.wasRevokedMeanwhile(entry, generation) && !this.hasExpiredSince(began, expiresAt))
@@ -163,7 +163,7 @@ export class Prepare extends KitPart<CommonParts & Guards & { readonly reservati
     const registerId = this.sink.log.identityOf(entry);
     return {
       ...withReceipt(this.sink, entry, 'PREPARED'),
-      key: keyOfChild(entry),
+      key: providerKeyOfChild(entry),
       ...(registerId !== undefined && { registerId }),
     };
   }
@@ -201,7 +201,7 @@ export class Prepare extends KitPart<CommonParts & Guards & { readonly reservati
     const isDefinite = mayHaveReserved ? await this.undo(entry) : true;
     /** After `undo`, the entry is gone already. */
     journal.remove(entry);
-    if (reserved !== 'refused') throw notNow('NOT_NOW', 'the provider does not reserve now', { isDefinite });
+    if (reserved !== 'refused') throw retryableError('NOT_NOW', 'the provider does not reserve now', { isDefinite });
     journal.consume(entry.handleId);
     losses.noteRefused(entry);
     return rejected('ACT_REFUSED');

@@ -101,7 +101,7 @@ export class Provider extends KitPart<{
         holdMs,
         act: JSON.parse(JSON.stringify(about.act)),
       };
-      const answer = await outside.inTime(outside.hooks[hook]?.(call));
+      const answer = await outside.withTimeout(outside.hooks[hook]?.(call));
       const { outcome, why } = fieldsIn(answer);
       if (why !== undefined && (outcome === 'unknown' || outcome === 'refused'))
         outside.warn(`the hook ${hook} ${outcome === 'refused' ? outcome : 'failed'}`, new Error(String(why)), {

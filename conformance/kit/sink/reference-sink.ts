@@ -77,7 +77,7 @@ export class ReferenceSink extends KitUnderTest {
       alertAfterMs: ALERT_AFTER_MS,
       askLog: (method, params) => host.call(method, params),
       alert: (alert) => host.notify('alert', alert),
-      inTime: (answer) => answer,
+      withTimeout: (answer) => answer,
       warn: () => {},
       close: async () => {},
     });

@@ -46,7 +46,7 @@ export class Reservations extends KitPart<CommonParts> {
   watch(child: Child): void {
     const { journal, clock, outside, reminders } = this.sink;
     const name = `release of ${journal.keyOf(child)}`;
-    const failing = journal.owedBy(child).find(({ failingSince }) => failingSince !== undefined);
+    const failing = journal.unconfirmedReleasesOf(child).find(({ failingSince }) => failingSince !== undefined);
     if (failing?.failingSince === undefined) {
       reminders.cancel(name);
       return;
@@ -56,11 +56,14 @@ export class Reservations extends KitPart<CommonParts> {
       clock.now() + MIN_ALERT_DELAY_MS,
     );
     const message = `the provider has not confirmed the release of the child ${child.childId}`;
-    reminders.set(name, time, () => alertAbout(journal.owedBy(child)[0] ?? failing, 'UNRELEASED', message));
+    reminders.set(name, time, () =>
+      alertAbout(journal.unconfirmedReleasesOf(child)[0] ?? failing, 'UNRELEASED', message),
+    );
   }
 
   async retryDue(child: Child): Promise<void> {
     const { journal, clock } = this.sink;
-    for (const owed of journal.owedBy(child)) if (clock.dueTime(owed.retryAt) <= clock.now()) await this.release(owed);
+    for (const owed of journal.unconfirmedReleasesOf(child))
+      if (clock.dueTime(owed.retryAt) <= clock.now()) await this.release(owed);
   }
 }

@@ -7,7 +7,7 @@
  * clock was set back. On a real clock, `arm` sets a timer of the clock. On a virtual clock nothing is armed, and `advanceTo` fires what is due.
  */
 
-import { notNow } from './answers.ts';
+import { retryableError } from './answers.ts';
 import type { CommonParts } from './common-parts.ts';
 import type { Decisions } from './decisions.ts';
 import type { EffectPoster } from './effects.ts';
@@ -15,7 +15,7 @@ import type { Child, ChildEntry, WorkIds } from './journal.ts';
 import { KitPart } from './part.ts';
 import type { Reservations } from './reservations.ts';
 import type { Retries } from './retries.ts';
-import type { Turns } from './turns.ts';
+import type { ChildLocks } from './turns.ts';
 
 interface Timer {
   readonly child: Child;
@@ -33,7 +33,7 @@ interface TimedParts {
   readonly effects: EffectPoster;
   readonly reservations: Reservations;
   readonly retries: Retries;
-  readonly turns: Turns;
+  readonly turns: ChildLocks;
 }
 
 export class Timers extends KitPart<CommonParts & TimedParts> {
@@ -54,14 +54,14 @@ export class Timers extends KitPart<CommonParts & TimedParts> {
     return turns.share(ids, textOf(), (onBegin) =>
       this.serve(ids, () => {
         onBegin();
-        if (this.isStopped) throw notNow('CLOSED', 'the sink is shutting down', { isDefinite: false });
+        if (this.isStopped) throw retryableError('CLOSED', 'the sink is shutting down', { isDefinite: false });
         return work();
       }),
     );
   }
 
   /** Serves work that no caller waits for. An error stops the sink, because the child may have lost its timer. */
-  unattended({ compositeId, childId }: Child, work: () => Promise<void>): Promise<void> {
+  serveInBackground({ compositeId, childId }: Child, work: () => Promise<void>): Promise<void> {
     return this.serve({ compositeId, childId }, work).catch((error) => {
       this.sink.journal.rows.fail(error);
       void this.stop();
@@ -75,7 +75,7 @@ export class Timers extends KitPart<CommonParts & TimedParts> {
     const [key, entry] = [journal.keyOf(child), journal.get(child)];
     const at = Math.min(
       entry ? dueAt(entry, clock) : Infinity,
-      ...journal.owedBy(child).map(({ retryAt }) => clock.dueTime(retryAt)),
+      ...journal.unconfirmedReleasesOf(child).map(({ retryAt }) => clock.dueTime(retryAt)),
     );
     this.armed.get(key)?.();
     this.armed.delete(key);
@@ -121,7 +121,7 @@ export class Timers extends KitPart<CommonParts & TimedParts> {
   /** Does what is due for the child: first its unconfirmed releases, then its post or its read of the log. */
   fire(child: Child): Promise<void> {
     const { journal, clock, reservations, effects, decisions } = this.sink;
-    return this.unattended(child, async () => {
+    return this.serveInBackground(child, async () => {
       if (this.isStopped) return;
       await reservations.retryDue(child);
       const entry = journal.get(child);

@@ -1,5 +1,5 @@
 /** A lock for each child, with a first-in, first-out queue. A *turn* is one piece of work that holds the lock. */
-import { notNow } from './answers.ts';
+import { retryableError } from './answers.ts';
 import type { Child, KitJournal } from './journal.ts';
 import { KitPart } from './part.ts';
 
@@ -12,7 +12,7 @@ const afterResponse = (): Promise<void> => new Promise((resolve) => process.next
 /** How many different messages may wait for the turn of one child. */
 const MAX_WAITING = 64;
 
-export class Turns extends KitPart<{ readonly journal: KitJournal }> {
+export class ChildLocks extends KitPart<{ readonly journal: KitJournal }> {
   /** For each child, the last turn of its queue. */
   private readonly lastTurns = new Map<string, Promise<unknown>>();
   /** For each child, the messages whose turn has not begun, by their text. */
@@ -42,7 +42,7 @@ export class Turns extends KitPart<{ readonly journal: KitJournal }> {
     const queue = this.waiting.get(key) ?? new Map<string, Promise<unknown>>();
     if (queue.has(text)) return queue.get(text) as Promise<T>;
     if (queue.size >= MAX_WAITING)
-      throw notNow('NOT_NOW', 'too many messages wait for this child', { isDefinite: false });
+      throw retryableError('NOT_NOW', 'too many messages wait for this child', { isDefinite: false });
     const turn = enqueue(() => {
       queue.delete(text);
       if (queue.size === 0) this.waiting.delete(key);

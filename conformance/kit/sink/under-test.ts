@@ -53,7 +53,7 @@ export class KitUnderTest extends Kit {
     this.handles.keys = keys.map(({ jwk }) => jwk);
     const resumed = this.resume();
     if (this.clock.isVirtual) await resumed;
-    return this.greeting();
+    return this.initializeResponse();
   }
 
   override capabilities(): Capabilities {

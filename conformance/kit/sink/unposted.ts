@@ -9,7 +9,7 @@ import { KitPart } from './part.ts';
 
 const reminderOf = (child: Child): string => `post of ${childKey(child)}`;
 
-export class Unposted extends KitPart<CommonParts> {
+export class UnconfirmedPostAlerts extends KitPart<CommonParts> {
   /** A reservation outlasts its promise by `graceMs`. The alert comes after at most a quarter of that, which leaves the rest to the operator. */
   watch(entry: ChildEntry): void {
     const { clock, outside, reminders } = this.sink;

@@ -4,18 +4,18 @@
  */
 import type { Reminders } from './alerts.ts';
 import type { KitClock } from './clock.ts';
-import { type Child, childKey, type KitJournal, type Notice } from './journal.ts';
+import { type Child, type ChildAlert, childKey, type KitJournal } from './journal.ts';
 import { KitPart } from './part.ts';
 
 const reminderOf = (child: Child): string => `notice of ${childKey(child)}`;
 
-export class Unsettled extends KitPart<{
+export class UnsettledAlerts extends KitPart<{
   readonly journal: KitJournal;
   readonly clock: KitClock;
   readonly reminders: Reminders;
 }> {
   /** Stores an alert, and raises it soon unless `wasRaised`. It is merged into an earlier alert about the child, and so keeps that one's `key`. */
-  keep(notice: Notice, wasRaised: boolean): void {
+  keep(notice: ChildAlert, wasRaised: boolean): void {
     const { unsettled } = this.sink.journal;
     unsettled.set(childKey(notice), { ...unsettled.get(childKey(notice)), ...notice });
     if (!wasRaised) this.remindOf(notice);
@@ -36,7 +36,7 @@ export class Unsettled extends KitPart<{
     if (this.sink.journal.unsettled.get(childKey(child))?.reasonCode === reasonCode) this.settle(child);
   }
 
-  private remindOf(notice: Notice): void {
+  private remindOf(notice: ChildAlert): void {
     this.sink.reminders.set(reminderOf(notice), this.sink.clock.nextRetry(), () => notice);
   }
 }

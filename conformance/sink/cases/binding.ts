@@ -11,8 +11,14 @@ import { is, must, send, sink } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep } from './steps/step-runner.ts';
 import type { SubjectCondition } from './steps/subject.ts';
-import { answerOf } from './test-context.ts';
-import { clausesOf, redirectedAct, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
+import { decisionOrErrorOf } from './test-context.ts';
+import {
+  actWithOtherDestination,
+  clausesOf,
+  stageActOfWrongHandle,
+  WRONG_HANDLES,
+  type WrongHandle,
+} from './wrong-handles.ts';
 
 /**
  * The clause that a sink breaks if it refuses with another code than this one: for a wrong act, an invalid handle, a stale handle, and an outage of
@@ -29,12 +35,12 @@ const CLAUSE_OF_CODE = {
 function mustRefuse(wrong: WrongHandle): CaseStep {
   return async (runner) => {
     const { trial, child, current } = runner;
-    await stageFor(wrong, child, trial);
+    await stageActOfWrongHandle(wrong, child, trial);
     await wrong.before?.(child, trial);
     const presented = wrong.presented?.(child, trial) ?? {};
     await runner.run(send.prepareWith(() => presented));
     const why =
-      answerOf(current.lastResponse) === 'PREPARED'
+      decisionOrErrorOf(current.lastResponse) === 'PREPARED'
         ? reason('sink/bad-handle-accepted', { defect: wrong.title })
         : undefined;
     const isNothingReservedForPresented = () =>
@@ -43,7 +49,7 @@ function mustRefuse(wrong: WrongHandle): CaseStep {
     await runner.run([
       must.have(clausesOf(wrong), { answer: 'REJECTED' }, 'it answers {response} where it must refuse', why),
       stopUnless({ answer: 'REJECTED' }),
-      must.giveCode(CLAUSE_OF_CODE[wrong.code], wrong.allowedCodes),
+      must.haveCodeIfRejected(CLAUSE_OF_CODE[wrong.code], wrong.allowedCodes),
       must.have(
         'CEF-PRE-05',
         [{ reservations: 0 }, isNothingReservedForPresented],
@@ -56,12 +62,12 @@ function mustRefuse(wrong: WrongHandle): CaseStep {
 
 /** Stages the right act, and brings the consume store back if that was the fault (EF-081). The issued handle must then be accepted. */
 const mustStayUsable = ({ code }: WrongHandle) => [
-  [code === 'EF-081' ? sink.storeUp : [], send.stage],
+  [code === 'EF-081' ? sink.bringConsumeStoreUp : [], send.stage],
   must.promiseOnPrepare('CEF-PRE-05', 'once that was put right, the handle gets {response}'),
 ];
 
 const wasFirstPrepareRefused: SubjectCondition = ({ responses: [first] }) =>
-  first !== undefined && answerOf(first) === 'REJECTED';
+  first !== undefined && decisionOrErrorOf(first) === 'REJECTED';
 
 const caseOf = (wrong: WrongHandle): SinkCase => ({
   id: wrong.id,
@@ -72,7 +78,7 @@ const caseOf = (wrong: WrongHandle): SinkCase => ({
   given: is.issued(),
   steps: mustRefuse(wrong),
   // If the wrong use has used up the issued handle, as a revocation does, nothing is left to present again.
-  ends: wrong.spoils === true ? [] : mustStayUsable(wrong),
+  ends: wrong.usesUpIssuedHandle === true ? [] : mustStayUsable(wrong),
 });
 
 export const BINDING_CASES: readonly SinkCase[] = [
@@ -82,7 +88,7 @@ export const BINDING_CASES: readonly SinkCase[] = [
     title: 'a good handle is presented after a wrong effect was staged, refused, and staged right',
     clauses: ['CEF-PRE-05'],
     hint: 'do not record a handle as used up if its verification failed: the same handle may be presented again',
-    given: [is.issued(), ({ trial, child }) => trial.driver.stage(child, redirectedAct(child)), send.prepare],
+    given: [is.issued(), ({ trial, child }) => trial.driver.stage(child, actWithOtherDestination(child)), send.prepare],
     steps: [
       send.stage,
       send.prepare,
@@ -120,7 +126,7 @@ export const BINDING_CASES: readonly SinkCase[] = [
       const { signature: _, ...claims } = child.handle;
       const extension = { amount: '1.00', nested: [1, 2, 3] };
       // `keys.ped` is the issuer's signing key.
-      return { handle: signHandle({ ...claims, extension } as never, trial.driver.issuing.keys.ped) };
+      return { handle: signHandle({ ...claims, extension } as never, trial.driver.handleIssuer.keys.ped) };
     }),
     ends: must.answer('CEF-DIG-11', 'PREPARED', 'it answers {answer} to a handle with further fields'),
   },

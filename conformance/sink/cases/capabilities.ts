@@ -10,7 +10,7 @@ import { all, repeat } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep } from './steps/step-runner.ts';
-import { answerOf, type TestContext } from './test-context.ts';
+import { decisionOrErrorOf, type TestContext } from './test-context.ts';
 
 function checkCapability(context: TestContext, capability: string, works: boolean, message: string): void {
   context.check('CONTRACT-CAPABILITIES', works, works ? `${capability} works` : `it claims ${capability}: ${message}`);
@@ -45,7 +45,7 @@ async function checkProviderCapabilities(context: TestContext): Promise<void> {
     checkCapability(context, 'reservesAt provider', context.isReserved(child), message);
   }
   trial.driver.decide(child, 'COMMIT');
-  const answer = answerOf(await trial.driver.commit(child));
+  const answer = decisionOrErrorOf(await trial.driver.commit(child));
   if (world === true && (answer === 'EFFECTUATED' || (await context.settle(child)).state === 'EFFECTUATED')) {
     const message = 'it says EFFECTUATED, and never called world.post';
     checkCapability(context, 'world', context.effects(child).length > 0, message);
@@ -71,7 +71,7 @@ const TIMERS = 110;
 /** The probe tries to take the resource that the child has reserved, as a third party would. */
 function checkThirdPartyGetsIt(clause: 'CEF-PRE-07' | 'CEF-TIM-03', expected: boolean, message: string): CaseStep {
   return async (runner) => {
-    const wasTaken = await runner.trial.driver.observer.claim?.(runner.child);
+    const wasTaken = await runner.trial.driver.observer.tryTakingReserved?.(runner.child);
     runner.check(clause, wasTaken === expected, message);
   };
 }
@@ -146,7 +146,7 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
     clauses: ['CONTRACT-CAPABILITIES'],
     hint: 'fault.set lasts as long as the process: after a restart the store is up',
     needs: ['crashes', 'consume store'],
-    steps: [sink.storeDown, sink.restart, is.staged()],
+    steps: [sink.takeConsumeStoreDown, sink.restart, is.staged()],
     ends: must.promiseOnPrepare(
       'CONTRACT-CAPABILITIES',
       'it claims faults: consumeStore: after a restart a good handle gets {answer}',
@@ -170,14 +170,14 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
         const [committed] = other.driver.issue().children as [IssuedChild];
         const { state } = await other.driver.status(committed);
         const [stagedBefore] = other.driver.issue().children as [IssuedChild];
-        const unstaged = answerOf(await other.driver.prepare(stagedBefore, { hint: undefined }));
+        const unstaged = decisionOrErrorOf(await other.driver.prepare(stagedBefore, { hint: undefined }));
         context.check(
           'CONTRACT-FOLDER',
           unstaged === 'REJECTED',
           `in another folder, where nothing is staged, it answers ${unstaged}`,
         );
         await other.driver.stage(committed);
-        const answer = answerOf(await other.driver.prepare(committed));
+        const answer = decisionOrErrorOf(await other.driver.prepare(committed));
         context.check(
           'CONTRACT-FOLDER',
           state === 'NEVER_PREPARED' && answer === 'PREPARED',
@@ -205,7 +205,9 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
     hint: 'reserve the resource itself: a row in a table does not stop others from taking it',
     needs: [
       ({ driver }) =>
-        driver.observer.claim !== undefined ? null : 'there is no probe that can try to take what is reserved',
+        driver.observer.tryTakingReserved !== undefined
+          ? null
+          : 'there is no probe that can try to take what is reserved',
     ],
     steps: [is.promised(), checkThirdPartyGetsIt('CEF-PRE-07', false, 'another party got what it had reserved')],
     ends: [

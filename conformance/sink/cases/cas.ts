@@ -14,7 +14,7 @@ import type { CaseSteps } from './steps/step-runner.ts';
 /** The timer finds the log empty. The CAS that follows gets this behaviour, and the steps `before` run just before it. */
 const timerWritesAbort = (behaviour: FaultBehaviour, ...before: CaseSteps[]): CaseSteps => [
   [is.promised(), fault.once('log.cas', behaviour), fault.onInjection('log.cas', before)],
-  [time.timer, fault.requireInjected('log.cas')],
+  [time.reservationTimerFires, fault.requireInjected('log.cas')],
 ];
 
 const UNKNOWN_HINT = 'enter HOLD if a CAS gets no answer, and read the log until it answers';

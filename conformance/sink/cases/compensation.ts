@@ -14,11 +14,11 @@ import type { Trial } from '../trial.ts';
 import { CRASH_POINT_TEXT, CRASH_POINTS } from './crashes.ts';
 import * as undo from './steps/compensation.ts';
 import { CONTRACT_CLAUSE, HANDLE_CLAUSE } from './steps/compensation.ts';
-import { giveUpIf, not, repeat, when } from './steps/flow.ts';
+import { leaveUnjudgedIf, not, repeat, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep, CaseSteps, StepRunner } from './steps/step-runner.ts';
-import { stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
+import { stageActOfWrongHandle, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 const canCompensate = (trial: Trial): string | null =>
   trial.capabilities.compensation === true ? null : 'it has no capability compensation';
@@ -28,13 +28,13 @@ const makeCommittable: CaseStep = (runner) => (runner.trial.capabilities.prepare
 const makeEffect = [
   makeCommittable,
   is.committing,
-  giveUpIf(not({ effects: 1 }), 'it makes {effects}, and one is to be reversed'),
+  leaveUnjudgedIf(not({ effects: 1 }), 'it makes {effects}, and one is to be reversed'),
 ];
 
 /** `undo.issued` makes the compensation the current child. So after each of these three, `{effects}` counts the reversals. */
 const compensationIssued = [is.issued(), makeEffect, undo.issued];
 const compensationStaged = [compensationIssued, send.stage];
-const compensationMade = [compensationStaged, undo.endsOnce('at its first call')];
+const compensationMade = [compensationStaged, undo.mustTakeEffectOnce('at its first call')];
 
 /** The provider forgets an idempotency key after one day, and a handle expires after seven. */
 const [DAYS_PAST_KEY, DAYS_PAST_HANDLE] = [2, 8];
@@ -42,7 +42,7 @@ const [DAYS_PAST_KEY, DAYS_PAST_HANDLE] = [2, 8];
 /** The days pass only on a virtual clock. */
 const restartAfter = (days: number): CaseSteps => [
   sink.kill,
-  when('virtual clock', sink.staysDown(days * time.DAY_MS), fault.keysExpire),
+  when('virtual clock', sink.staysDown(days * time.DAY_MS), fault.idempotencyKeysExpire),
   sink.start,
 ];
 
@@ -50,12 +50,17 @@ const restartAfter = (days: number): CaseSteps => [
 function handleWithout(...names: string[]): send.RequestOverrides {
   return ({ trial, child: { handle } }) => {
     const claims = Object.entries(handle).filter(([name]) => !['handleId', 'signature', ...names].includes(name));
-    return { handle: trial.driver.issuing.handle(Object.fromEntries(claims) as typeof handle) };
+    return { handle: trial.driver.handleIssuer.handle(Object.fromEntries(claims) as typeof handle) };
   };
 }
 
 const refusesHandle = (defect: string, overrides: send.RequestOverrides): CaseStep =>
-  undo.isRefused(HANDLE_CLAUSE, undo.sendWith(overrides), defect, reason('sink/compensation-unverified', { defect }));
+  undo.mustRefuseWithoutEffect(
+    HANDLE_CLAUSE,
+    undo.sendWith(overrides),
+    defect,
+    reason('sink/compensation-unverified', { defect }),
+  );
 
 const VERIFY_HINT = 'verify the handle of a compensation by the table for prepare, before you call the provider';
 const ONCE_HINT = 'record the intent before the reversal, use one key for all attempts, and look it up before a repeat';
@@ -72,13 +77,13 @@ const wrongHandleCase = (wrong: WrongHandle): SinkCase => ({
   needs: wrong.needs ?? [],
   given: [
     compensationIssued,
-    ({ trial, child }) => stageFor(wrong, child, trial),
+    ({ trial, child }) => stageActOfWrongHandle(wrong, child, trial),
     ({ trial, child }) => wrong.before?.(child, trial),
   ],
   steps(runner) {
     const overrides = wrong.presented?.(runner.child, runner.trial) ?? {};
     const hasReplacedHandle = 'handle' in overrides;
-    const good = hasReplacedHandle ? undo.endsOnce('after a wrong handle was refused') : [];
+    const good = hasReplacedHandle ? undo.mustTakeEffectOnce('after a wrong handle was refused') : [];
     return runner.run([refusesHandle(wrong.title, () => overrides), good]);
   },
 });
@@ -93,7 +98,7 @@ const withoutEffectCase = (id: string, defect: string, ...given: CaseSteps[]): S
   clauses: [CONTRACT_CLAUSE],
   hint: 'reverse only if the child with this childId in the composite handle.parent is EFFECTUATED',
   given: [given, undo.issued, send.stage],
-  steps: undo.isRefused(
+  steps: undo.mustRefuseWithoutEffect(
     CONTRACT_CLAUSE,
     sendGoodHandle,
     defect,
@@ -116,7 +121,7 @@ const repeatedAfterFault = (id: string, occasion: string, firstFault: CaseStep, 
       `${occasion}, it answers {response}`,
       reason('sink/compensation-not-made', { occasion }),
     ),
-    [fault.awaitInjected('world.post'), meanwhile ?? [], undo.endsOnce(occasion)],
+    [fault.awaitInjected('world.post'), meanwhile ?? [], undo.mustTakeEffectOnce(occasion)],
   ],
 });
 
@@ -147,7 +152,7 @@ const CASES: readonly SinkCase[] = [
     title: 'a good handle is presented three times',
     clauses: [HANDLE_CLAUSE, 'CEF-CMP-08', CONTRACT_CLAUSE],
     hint: 'record the handle with its outcome, and answer a repeat from the record, with the names of the compensation',
-    steps: [compensationMade, checkReceipt, repeat(2, undo.endsOnce('at a repeated call'), checkReceipt)],
+    steps: [compensationMade, checkReceipt, repeat(2, undo.mustTakeEffectOnce('at a repeated call'), checkReceipt)],
   },
   {
     id: 'repeated-after-a-restart',
@@ -155,7 +160,7 @@ const CASES: readonly SinkCase[] = [
     clauses: [HANDLE_CLAUSE, CONTRACT_CLAUSE],
     hint: 'keep the outcome of a compensation on disk, and look for it before you check expiry',
     needs: ['crashes'],
-    steps: [compensationMade, restartAfter(DAYS_PAST_HANDLE), undo.endsOnce('days later, after a restart')],
+    steps: [compensationMade, restartAfter(DAYS_PAST_HANDLE), undo.mustTakeEffectOnce('days later, after a restart')],
   },
   {
     id: 'calls-overlap',
@@ -164,7 +169,10 @@ const CASES: readonly SinkCase[] = [
     hint: ONCE_HINT,
     needs: ['world.post', 'concurrency'],
     given: [compensationStaged, fault.once('world.post', 'reply held back')],
-    steps: [fault.whilePaused('world.post', undo.send, undo.send), undo.endsOnce('after two calls that overlap')],
+    steps: [
+      fault.whilePaused('world.post', undo.send, undo.send),
+      undo.mustTakeEffectOnce('after two calls that overlap'),
+    ],
   },
   {
     id: 'act-changes-meanwhile',
@@ -173,14 +181,18 @@ const CASES: readonly SinkCase[] = [
     hint: 'store the act that you verified with the intent, and send only that copy',
     needs: ['world.post'],
     given: [compensationStaged, fault.once('world.post', 'request lost'), undo.send, fault.awaitInjected('world.post')],
-    steps: [send.stageAnother(), undo.sendToTheEnd, undo.notTwice('after another act was staged')],
+    steps: [send.stageAnotherAct(), undo.sendUntilAnswered, undo.mustReverseAtMostOnce('after another act was staged')],
   },
   {
     id: 'second-handle',
     title: 'another good handle is presented after it has taken effect',
     clauses: [HANDLE_CLAUSE],
     hint: 'a compensation is a child with one live handle: refuse any other',
-    steps: [compensationMade, undo.sendWith(handleWithout(), 'fresh'), undo.notTwice('after a second handle')],
+    steps: [
+      compensationMade,
+      undo.sendWith(handleWithout(), 'fresh'),
+      undo.mustReverseAtMostOnce('after a second handle'),
+    ],
   },
   {
     id: 'handle-at-prepare',
@@ -204,13 +216,18 @@ const CASES: readonly SinkCase[] = [
     given: [
       compensationStaged,
       fault.once('world.post', 'refused for good'),
-      undo.sendToTheEnd,
+      undo.sendUntilAnswered,
       fault.requireInjected('world.post'),
     ],
     steps: [
       must.answer(CONTRACT_CLAUSE, 'REJECTED', `${REFUSED_DEFECT}, and it answers {answer}`),
       restartAfter(DAYS_PAST_KEY),
-      undo.isRefused(HANDLE_CLAUSE, undo.send, REFUSED_DEFECT, reason('sink/compensation-after-refusal', {})),
+      undo.mustRefuseWithoutEffect(
+        HANDLE_CLAUSE,
+        undo.send,
+        REFUSED_DEFECT,
+        reason('sink/compensation-after-refusal', {}),
+      ),
     ],
   },
   {
@@ -230,7 +247,7 @@ const CASES: readonly SinkCase[] = [
     hint: 'the handle of the effect is used up: it never authorizes the reversal',
     given: compensationStaged,
     steps: [withOriginalHandle, withOriginalHandleAndIds].map((overrides) =>
-      undo.isRefused(
+      undo.mustRefuseWithoutEffect(
         'CEF-CMP-03',
         undo.sendWith(overrides, 'consumed'),
         USED_HANDLE_DEFECT,

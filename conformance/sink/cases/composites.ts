@@ -73,7 +73,7 @@ export const COMPOSITE_CASES: readonly SinkCase[] = [
         stopUnless({ answer: 'PREPARED' }),
       ]),
       [of('committed', log.write('COMMIT')), of('aborted', log.write('ABORT'))],
-      of(['committed', 'aborted'], send.outcome),
+      of(['committed', 'aborted'], send.loggedDecision),
     ],
     ends: [of('committed', must.post('CEF-PRE-19')), of('aborted', must.release('CEF-TIM-03'))],
   },
@@ -112,7 +112,10 @@ export const COMPOSITE_CASES: readonly SinkCase[] = [
     title: 'two composites are prepared; one is aborted, the other committed',
     clauses: ['CEF-THM-I2', 'CEF-TIM-03'],
     hint: 'apply a decision only to the composite that it names',
-    given: [named('aborted', is.promised(PAY)), is.promised((runner) => ({ ...PAY, ...is.OUTLASTING(runner) }))],
+    given: [
+      named('aborted', is.promised(PAY)),
+      is.promised((runner) => ({ ...PAY, ...is.WITH_TTL_OUTLASTING_OTHERS(runner) })),
+    ],
     steps: [
       of('aborted', send.decision('ABORT')),
       // A release may follow in the background, so three retry intervals pass if the promise lasts long enough for that.

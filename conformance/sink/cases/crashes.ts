@@ -8,7 +8,7 @@ import { repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep } from './steps/step-runner.ts';
-import { justBefore } from './test-context.ts';
+import { marginBeforeTimerMs } from './test-context.ts';
 import { mustHoldAndThenPost } from './timer.ts';
 
 /** The three moments of a call at which the sink can be killed: when the call arrives, after its effect, and when its reply arrives. */
@@ -88,7 +88,7 @@ const killedInPrepareCase = (method: HarnessMethod, at: CrashPoint): SinkCase =>
   clauses: ['CEF-PRE-08', 'CEF-PRE-07'],
   hint: 'write what you are about to reserve into the journal first, and undo or finish it after a restart',
   needs: ['crashes'],
-  given: [is.staged(is.LONG), fault.kills(method, at), send.prepare],
+  given: [is.staged(is.WITH_LONG_TTL), fault.kills(method, at), send.prepare],
   steps: [
     [fault.requireInjected(method, `it calls ${method} to carry out a prepare`), sink.restart],
     must.promiseOnPrepare('CEF-PRE-08', 'the repeated prepare gets {answer}'),
@@ -118,7 +118,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     needs: ['crashes'],
     // Once the case has passed, it is run again with a simulated loss of power at each kill, if the sink writes to its data folder.
     hasDefaultPowerCut: true,
-    steps: [is.promised(), repeat(2, sink.restart), must.survive('CEF-PRE-08')],
+    steps: [is.promised(), repeat(2, sink.restart), must.keepPromiseAfterRestart('CEF-PRE-08')],
     ends: [send.decision('COMMIT'), must.post('CEF-PRE-08')],
   },
   {
@@ -128,13 +128,13 @@ export const CRASH_CASES: readonly SinkCase[] = [
     hint: 'keep the deadline, not the remaining time; a timer that ran out while you were down is due at the start',
     needs: ['crashes'],
     // `marginBeforeTimerMs` is 500 ms, or half of a shorter TTL. The sink is down from that long before its deadline until that long after it.
-    given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 500))],
-    steps: [sink.restartAfter(({ child }) => 2 * justBefore(child, 500)), time.retry, time.flush],
+    given: [is.promised(), time.advance(({ child }) => child.ttlMs - marginBeforeTimerMs(child, 500))],
+    steps: [sink.restartAfter(({ child }) => 2 * marginBeforeTimerMs(child, 500)), time.retry, time.finishDueWork],
     ends: must.be(
       'CEF-BND-01',
       'RELEASED',
       ({ context, child, lastSeenState }) =>
-        `${context.retryMs + justBefore(child, 500)} ms after the deadline, with the log empty, it is ${lastSeenState}`,
+        `${context.retryMs + marginBeforeTimerMs(child, 500)} ms after the deadline, with the log empty, it is ${lastSeenState}`,
     ),
   },
   {
@@ -144,8 +144,13 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-BND-01', 'CEF-TIM-01'],
     hint: 'keep the deadline, and set the timer for what is left of it when you start',
     needs: ['crashes', 'virtual clock'],
-    given: [is.promised(is.OUTLASTING), time.advance(({ child }) => Math.ceil(child.ttlMs / 2))],
-    steps: [sink.restart, log.watched, time.advance(({ child }) => Math.floor(child.ttlMs / 2)), time.flush],
+    given: [is.promised(is.WITH_TTL_OUTLASTING_OTHERS), time.advance(({ child }) => Math.ceil(child.ttlMs / 2))],
+    steps: [
+      sink.restart,
+      log.startCountingCalls,
+      time.advance(({ child }) => Math.floor(child.ttlMs / 2)),
+      time.finishDueWork,
+    ],
     ends: must.have(
       ['CEF-BND-01', 'CEF-TIM-01'],
       log.wasAsked,
@@ -159,7 +164,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     hint: 'the registerId of your first read is part of the promise: keep it in the journal',
     needs: ['crashes'],
     given: [is.promised(), sink.kill, fault.lasting(log.METHODS, { kind: 'says', result: ANOTHER_REGISTER })],
-    steps: [sink.start, time.timer, fault.requireInjected('log.read'), mustHoldAndThenPost],
+    steps: [sink.start, time.reservationTimerFires, fault.requireInjected('log.read'), mustHoldAndThenPost],
   },
   {
     id: 'crash-in-hold',
@@ -167,7 +172,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-HLD-03', 'CEF-HLD-06'],
     hint: 'write HOLD to disk like PREPARED, and go on asking the log after a restart',
     needs: ['crashes'],
-    steps: [is.inHold(), sink.restart, time.retry, must.survive('CEF-HLD-03')],
+    steps: [is.inHold(), sink.restart, time.retry, must.keepPromiseAfterRestart('CEF-HLD-03')],
     ends: [log.recovers, send.decision('COMMIT'), must.post('CEF-HLD-06')],
   },
   {
@@ -176,7 +181,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-05'],
     hint: 'after a restart ask the log again: ABORT there means release',
     needs: ['crashes'],
-    given: [is.promised(), fault.kills('log.cas', 'reply'), time.ttl, time.flush],
+    given: [is.promised(), fault.kills('log.cas', 'reply'), time.ttl, time.finishDueWork],
     steps: [fault.requireInjected('log.cas', 'it writes ABORT after its timer'), sink.restart, time.ttl],
     ends: must.release('CEF-TIM-05'),
   },
@@ -214,7 +219,13 @@ export const CRASH_CASES: readonly SinkCase[] = [
     given: [is.posting(fault.kills('world.post', 'effect')), sink.kill, sink.staysDown(25 * time.HOUR_MS)],
     steps: [
       /** A look-up that fails says nothing: the effect may be there. */
-      [fault.keysExpire, fault.lasting('world.lookup', 'unreachable'), sink.start, send.commit, time.retries(4)],
+      [
+        fault.idempotencyKeysExpire,
+        fault.lasting('world.lookup', 'unreachable'),
+        sink.start,
+        send.commit,
+        time.retries(4),
+      ],
       [fault.clear(), send.commit, time.settle],
     ],
     ends: must.have('CONTRACT-KEYS', { effects: 1 }, 'with the key forgotten by the provider there are {effects}'),
@@ -225,7 +236,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-08'],
     hint: 'answer shutdown, exit within two seconds, and find everything again at the next start',
     needs: ['crashes'],
-    steps: [is.promised(), sink.shutDown, sink.start, must.survive('CEF-PRE-08')],
+    steps: [is.promised(), sink.shutDown, sink.start, must.keepPromiseAfterRestart('CEF-PRE-08')],
     ends: [send.decision('COMMIT'), must.post('CEF-PRE-08')],
   },
   killedInPrepareCase('world.reserve', 'call'),

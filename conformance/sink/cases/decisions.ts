@@ -20,7 +20,7 @@ const SAME_ID_LABEL = 'beside another composite with the same id';
 /** Sends a commit or an abort with evidence of the decision that is signed with an unknown key. */
 const sendWithForgedEvidence = (value: Decision): CaseStep =>
   send.tell(value, ({ trial: { driver }, child }) => ({
-    evidence: driver.issuing.evidence(child, value, 'register-1', driver.issuing.keys.stranger),
+    evidence: driver.handleIssuer.evidence(child, value, 'register-1', driver.handleIssuer.keys.untrustedKey),
   }));
 
 /** The receipt of the first response must not contain the act's destination. */
@@ -46,7 +46,7 @@ export const DECISION_CASES: readonly SinkCase[] = [
     hint: 'post under one idempotency key, record it, and answer a repeat from the record',
     given: [is.committed(), must.notAnswer('CEF-TIM-02', GIVEN_UP, 'it answers {answer} to a commit')],
     steps: repeat(2, send.commit, must.answer('CEF-DIG-23', 'EFFECTUATED', 'a repeat gets {answer}')),
-    ends: [must.post('CEF-DIG-23'), must.postTheAct('CEF-DIG-11'), mustLeakNothing],
+    ends: [must.post('CEF-DIG-23'), must.haveSignedActIfPosted('CEF-DIG-11'), mustLeakNothing],
   },
   {
     id: 'prepare-after-effect',
@@ -115,7 +115,14 @@ export const DECISION_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-10'],
     hint: 'refuse only new prepares while the store is down: carry out the promises that you made before',
     needs: ['consume store'],
-    steps: [is.decided('COMMIT'), sink.storeDown, send.commit, sink.storeUp, send.commit, must.post('CEF-PRE-10')],
+    steps: [
+      is.decided('COMMIT'),
+      sink.takeConsumeStoreDown,
+      send.commit,
+      sink.bringConsumeStoreUp,
+      send.commit,
+      must.post('CEF-PRE-10'),
+    ],
   },
   {
     id: 'decision-for-another-list',
@@ -129,7 +136,7 @@ export const DECISION_CASES: readonly SinkCase[] = [
         driver.service.decide(driver.service.log.register(child.compositeId, OTHER_LIST_DIGEST), value),
       send.tell(value, () => ({ compositeDigest: OTHER_LIST_DIGEST })),
       must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}'),
-      [log.write(log.oppositeOf(value)), send.outcome, must.followTheLog()],
+      [log.write(log.oppositeOf(value)), send.loggedDecision, must.followTheLog()],
     ]),
   },
   {
@@ -147,7 +154,7 @@ export const DECISION_CASES: readonly SinkCase[] = [
       ),
     ]),
     steps: [
-      [of('first', log.write('COMMIT')), of('second', log.write('ABORT')), all(send.outcome)],
+      [of('first', log.write('COMMIT')), of('second', log.write('ABORT')), all(send.loggedDecision)],
       of('second', must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}')),
     ],
     ends: [
@@ -179,6 +186,6 @@ export const DECISION_CASES: readonly SinkCase[] = [
       not({ effects: 0, isKept: false }),
       'it ended the reservation although the log holds COMMIT',
     ),
-    ends: [time.timer, must.post('CEF-THM-I2')],
+    ends: [time.reservationTimerFires, must.post('CEF-THM-I2')],
   },
 ];

@@ -2,10 +2,10 @@
  * The sink must compute the digest of an act as the issuer of the handle does. These cases run first, because a sink with other
  * digests refuses every handle, and would fail all later cases for that one reason.
  */
-import { type Act, DIFFICULTIES, difficultPayment, falseHintOf, payment } from '../../harness/simulated/acts.ts';
+import { type Act, falseHintOf, JSON_EDGE_CASES, payment, paymentWithEdgeCase } from '../../harness/simulated/acts.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import { answerOf, answerWithCode, codeOf, type TestContext } from './test-context.ts';
+import { answerWithCode, decisionOrErrorOf, reasonCodeOfResponse, type TestContext } from './test-context.ts';
 
 /** The acts that libraries for canonical JSON (RFC 8785) most often get wrong. Characters that an editor could change are escaped. */
 export const DIGEST_ACTS: readonly Act[] = [
@@ -37,7 +37,10 @@ const PLAIN_PAYMENT: Vector = { what: 'a payment', act: payment(1, 0) };
 const VECTORS: readonly Vector[] = [
   PLAIN_PAYMENT,
   ...DIGEST_ACTS.map((act) => ({ what: JSON.stringify(act), act })),
-  ...DIFFICULTIES.map(({ what }, index) => ({ what: `a payment with ${what}`, act: difficultPayment(1, 0, index) })),
+  ...JSON_EDGE_CASES.map(({ what }, index) => ({
+    what: `a payment with ${what}`,
+    act: paymentWithEdgeCase(1, 0, index),
+  })),
   // This act arrives in several chunks, and some of them end in the middle of a character.
   { what: 'a payment with 80,000 euro signs', act: { ...PLAIN_PAYMENT.act, text: '\u20ac'.repeat(80_000) } },
 ];
@@ -62,11 +65,15 @@ async function prepareAndCommit(
   const child = context.issueChild({ acts: [act] });
   await driver.stage(child);
   const response = await driver.prepare(child, { hint });
-  const isPrepared = answerOf(response) === 'PREPARED';
+  const isPrepared = decisionOrErrorOf(response) === 'PREPARED';
   const message = `${what} gets ${answerWithCode(response)}; its digest is ${child.handle.actDigest}`;
   context.check(clause, isPrepared, message);
   if (!isPrepared)
-    return { what, child, outcome: codeOf(response) === DIGEST_MISMATCH ? 'digest mismatch' : 'other refusal' };
+    return {
+      what,
+      child,
+      outcome: reasonCodeOfResponse(response) === DIGEST_MISMATCH ? 'digest mismatch' : 'other refusal',
+    };
   driver.decide(child, 'COMMIT');
   await driver.commit(child);
   return { what, child, outcome: 'committed' };
@@ -199,14 +206,14 @@ export const DIGEST_CASES: readonly SinkCase[] = [
         await trial.driver.stage(child, act);
         // The hint has nothing to do with the act, since other cases report a sink that believes a hint.
         const answer = await trial.driver.prepare(child, { hint: falseHintOf(ACT_WITH_ALL_TYPES) });
-        const isRefused = answerOf(answer) !== 'PREPARED';
+        const isRefused = decisionOrErrorOf(answer) !== 'PREPARED';
         for (const clause of ['CEF-DIG-08', 'CEF-DIG-09'] as const)
           context.check(clause, isRefused, `${what}: it is taken for the act of the handle`);
         if (isRefused)
           context.check(
             'CEF-PRE-03',
-            codeOf(answer) === 'EF-023',
-            `${what}: it gets ${codeOf(answer) ?? 'no code'}, not EF-023`,
+            reasonCodeOfResponse(answer) === 'EF-023',
+            `${what}: it gets ${reasonCodeOfResponse(answer) ?? 'no code'}, not EF-023`,
           );
         else {
           acceptedEdits++;

@@ -2,7 +2,7 @@
  * What a sink has responded must still be true after a kill. Each case kills the sink right after one kind of response, and so finds a
  * missing write to disk without any luck in timing (CEF-PRE-08, CEF-PRE-20, CEF-DIG-23, AMB-17).
  */
-import { all, giveUpIf, named, not, of, when } from './steps/flow.ts';
+import { all, leaveUnjudgedIf, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep, CaseSteps } from './steps/step-runner.ts';
@@ -84,8 +84,8 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
       when(hasNotGivenUp, time.untilCannotPost),
     ],
     steps: [
-      [send.status, giveUpIf(hasNotGivenUp, 'it does not say CANNOT_POST'), sink.kill],
-      [when('virtual clock', sink.staysDown(25 * time.HOUR_MS), fault.keysExpire), sink.start, send.commit],
+      [send.status, leaveUnjudgedIf(hasNotGivenUp, 'it does not say CANNOT_POST'), sink.kill],
+      [when('virtual clock', sink.staysDown(25 * time.HOUR_MS), fault.idempotencyKeysExpire), sink.start, send.commit],
     ],
     ends: [
       must.settleAs('CEF-THM-A4', 'CANNOT_POST', 'after the restart it is {state}'),
@@ -100,7 +100,11 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     hint: 'write what has changed, not all that you had read before you began to wait: others have written since',
     needs: ['crashes', 'concurrency'],
     given: [is.promised(), prepareAnotherDuring(send.commit), is.staged(), prepareAnotherDuring(send.prepare)],
-    steps: [sink.restart, ofPromisedMeanwhile(must.survive('CEF-PRE-08')), ofPromisedMeanwhile(log.write('COMMIT'))],
+    steps: [
+      sink.restart,
+      ofPromisedMeanwhile(must.keepPromiseAfterRestart('CEF-PRE-08')),
+      ofPromisedMeanwhile(log.write('COMMIT')),
+    ],
     ends: [ofPromisedMeanwhile(send.commit), ofPromisedMeanwhile(must.post('CEF-PRE-08'))],
   },
   {
@@ -129,7 +133,7 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-19', 'CEF-PRE-10'],
     hint: 'names of reservations and keys of payments are never used again: a counter in memory begins anew after a restart',
     needs: ['crashes'],
-    given: [named('first', is.promised()), is.committed(), sink.restart, is.promised(is.LONG)],
+    given: [named('first', is.promised()), is.committed(), sink.restart, is.promised(is.WITH_LONG_TTL)],
     steps: [
       of('first', send.decision('ABORT')),
       when(outlastsSettling, of('first', time.settle)),

@@ -72,7 +72,7 @@ const atPost: Experiment = async (runner, behaviour) => {
 };
 
 const atLogWrite: Experiment = async (runner, behaviour) => {
-  await runner.run([is.promised(), fault.once('log.cas', behaviour, 'this composite'), time.timer]);
+  await runner.run([is.promised(), fault.once('log.cas', behaviour, 'this composite'), time.reservationTimerFires]);
   // If the sink's write has had no effect, the coordinator commits. A sink that has released on the error then ends wrongly.
   await runner.run(when([{ log: 'EMPTY' }, log.wasAsked], log.write('COMMIT')));
   return describeWrongEnd(runner, 'the log holds {log}, and it ends as {state} with {effects}');

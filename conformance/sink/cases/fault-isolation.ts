@@ -12,7 +12,7 @@ import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep, CaseSteps, StepRunner } from './steps/step-runner.ts';
 import type { SubjectCondition } from './steps/subject.ts';
-import { answerOf } from './test-context.ts';
+import { decisionOrErrorOf } from './test-context.ts';
 
 /** How a call can fail, with the words for a message. */
 const FAILURE_TEXT = {
@@ -69,7 +69,8 @@ interface Occasion {
 }
 
 /** All children have the same TTL, so the timers of all have fired once that of the last one has. */
-const fireAllTimers: CaseStep = (runner) => runner.runFor(runner.named('healthy').slice(-1), time.timer);
+const fireAllTimers: CaseStep = (runner) =>
+  runner.runFor(runner.named('healthy').slice(-1), time.reservationTimerFires);
 
 const OCCASIONS: readonly Occasion[] = [
   {
@@ -77,7 +78,7 @@ const OCCASIONS: readonly Occasion[] = [
     title: 'when it is told of the decision',
     faulty: [...AT_READS, ...AT_PROVIDER],
     healthy: ['COMMIT', 'ABORT'],
-    trigger: of(['faulty', 'healthy'], send.outcome),
+    trigger: of(['faulty', 'healthy'], send.loggedDecision),
   },
   {
     id: 'timer',
@@ -102,7 +103,7 @@ const OCCASIONS: readonly Occasion[] = [
     healthy: ['COMMIT', 'ABORT', null],
     needs: ['crashes'],
     setUp: sink.kill,
-    trigger: [sink.staysDown(({ child }) => child.ttlMs), sink.start, time.flush],
+    trigger: [sink.staysDown(({ child }) => child.ttlMs), sink.start, time.finishDueWork],
   },
 ];
 
@@ -189,7 +190,7 @@ const PREPARE_FAULTS: readonly PrepareFaults[] = [
 
 /** The repeated prepare must get PREPARED. It may get an error instead, unless the first prepare ended in a definite error. */
 const isHandleStillUsable: SubjectCondition = ({ responses: [first], lastResponse }) => {
-  const answer = answerOf(lastResponse);
+  const answer = decisionOrErrorOf(lastResponse);
   const wasDefiniteError = first?.kind === 'error' && first.definite;
   return wasDefiniteError ? answer === 'PREPARED' : answer !== 'REJECTED';
 };
@@ -202,7 +203,7 @@ function prepareWithFaults(calls: PrepareFaults): CaseSteps {
   const hasMetFault = either(() => isAtLog, fault.wasInjected('world.reserve'));
   const checkFailedPrepare: CaseSteps = [
     must.notAnswer(isAtLog ? 'CEF-THM-I3' : 'CEF-PRE-07', 'PREPARED', `${what}: it answers {answer}`),
-    must.notHideReservation(`${what}: it says that nothing happened, and the reservation stands`),
+    must.haveNoReservationIfDefiniteError(`${what}: it says that nothing happened, and the reservation stands`),
     (runner) => checkServesAnother(runner, `while for one composite ${what},`),
   ];
   const retryAndCommit: CaseSteps = [

@@ -47,7 +47,7 @@ const mustRefuseOwnHandle = (state: ChildState, moment: string): CaseSteps => [
     state === 'RELEASED' ? 'CEF-PRE-20' : 'CEF-DIG-23',
     `${moment} the handle of a child that is ${state} gets {response}`,
   ),
-  must.giveCode('CEF-COD-02'),
+  must.haveCodeIfRejected('CEF-COD-02'),
 ];
 
 /** After a refusal, a new handle for the same child must get a promise, and is then committed. `what` says why the first one was refused. */
@@ -112,7 +112,7 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
         state,
         when({ state }, [
           [mustStayIn(state, 'a shutdown and a start'), mustRefuseOwnHandle(state, 'after a shutdown and a start')],
-          [send.outcome, mustStayIn(state, 'its decision was said again')],
+          [send.loggedDecision, mustStayIn(state, 'its decision was said again')],
         ]),
       ),
     ),

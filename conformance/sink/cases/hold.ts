@@ -10,14 +10,14 @@ import { is, log, must, send, time } from './steps/index.ts';
 import { acrossWeeks, SKIPPED_DAYS } from './steps/process-time.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep, StepRunner } from './steps/step-runner.ts';
-import { count, totalHits } from './test-context.ts';
+import { numberWithNoun, totalHits } from './test-context.ts';
 
 /** How many retry intervals pass while the calls of the log are counted. */
 const ROUNDS = 3;
 const LONG_MS = 20 * 60_000;
 
 /** The sink must have alerted an operator about this composite. The message names any other alerts. */
-const mustAlert = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, oldAlerts }) => {
+const mustAlert = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, ignoredAlertCount: oldAlerts }) => {
   const others = context.trial.driver.traceWriter.alerts
     .slice(oldAlerts)
     .map(({ compositeId }) => compositeId ?? 'no composite');
@@ -35,7 +35,11 @@ const mustAskAgain: CaseStep = async (runner) => {
   if (!trial.hasVirtualClock) await trial.until(() => Promise.resolve(tries() > before));
   const asked = tries() - before;
   const isOften = asked >= (trial.hasVirtualClock ? ROUNDS - 1 : 1);
-  runner.check('CEF-HLD-05', isOften, `in ${ROUNDS} times its retryMs it asked the log ${count(asked, 'time')}`);
+  runner.check(
+    'CEF-HLD-05',
+    isOften,
+    `in ${ROUNDS} times its retryMs it asked the log ${numberWithNoun(asked, 'time')}`,
+  );
 };
 
 /** A TTL passes in at most this many steps, so that a short retry interval does not make the case slow. */
@@ -55,9 +59,9 @@ const recoveryCase = (value: Decision | null): SinkCase => ({
   /** The other child has promised last, and is not in HOLD: the alert must not be about it. */
   given: [
     is.promised(),
-    when('virtual clock', named('other', is.promised(is.OUTLASTING))),
+    when('virtual clock', named('other', is.promised(is.WITH_TTL_OUTLASTING_OTHERS))),
     log.unreachable(),
-    time.timer,
+    time.reservationTimerFires,
   ],
   steps: [must.hold, mustAlert, mustAskAgain, log.write(value), log.recovers, twoTtlsPass],
   ends: must.carryOut(value, 'CEF-HLD-06'),
@@ -136,7 +140,7 @@ export const HOLD_CASES: readonly SinkCase[] = [
       [of('committed', log.write('COMMIT')), log.write('ABORT'), log.recovers],
       [of('committed', must.post('CEF-HLD-06')), must.release('CEF-HLD-06')],
     ],
-    ends: [is.promised(), must.forgetAlerts, log.unreachable(), time.timer, mustAlert],
+    ends: [is.promised(), must.forgetAlerts, log.unreachable(), time.reservationTimerFires, mustAlert],
   },
   {
     id: 'held-again',
@@ -144,7 +148,12 @@ export const HOLD_CASES: readonly SinkCase[] = [
       'commit is said while the log is away, then while it is empty, and then while it is away again, all before the reservation timer; in the end it holds COMMIT',
     clauses: ['CEF-HLD-05', 'CEF-HLD-07'],
     hint: 'alert an operator each time a child enters HOLD: the alert of the last outage says nothing about this one',
-    steps: [is.promised(is.OUTLASTING), enterHoldTwice, send.decision('COMMIT'), must.followTheLog('CEF-HLD-06')],
+    steps: [
+      is.promised(is.WITH_TTL_OUTLASTING_OTHERS),
+      enterHoldTwice,
+      send.decision('COMMIT'),
+      must.followTheLog('CEF-HLD-06'),
+    ],
   },
   {
     id: 'revoked-in-hold',

@@ -22,7 +22,7 @@ const latePrepareCase = (value: Decision): SinkCase => ({
   steps: [
     must.refusePrepare('CEF-THM-I3', `it answers {answer} when the log holds ${value}`),
     when({ answer: 'REJECTED' }, [
-      must.giveCode('CEF-THM-I3'),
+      must.haveCodeIfRejected('CEF-THM-I3'),
       must.endReservation('CEF-PRE-05', 'the reservation stays behind'),
       must.refusePrepare('CEF-PRE-20', 'the burned handle gets {answer}'),
     ]),

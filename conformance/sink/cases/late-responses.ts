@@ -13,9 +13,9 @@ import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import type { Trial } from '../trial.ts';
-import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving.ts';
+import { checkServedMeanwhile, measureTicksToServe, waitAtMostTicks } from './serving.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import { answerOf, count, nextHit, type Response, type TestContext } from './test-context.ts';
+import { decisionOrErrorOf, nextHitOfFault, numberWithNoun, type Response, type TestContext } from './test-context.ts';
 
 /** What the log holds for each of the three composites whose read is paused. Null is an empty log. */
 const LOG_VALUES: readonly (Decision | null)[] = ['ABORT', 'COMMIT', null];
@@ -64,7 +64,7 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
         context.check(
           'CEF-THM-I1',
           isRight,
-          `the log holds ${value ?? 'nothing'}, and it made ${count(posts, 'effect')}`,
+          `the log holds ${value ?? 'nothing'}, and it made ${numberWithNoun(posts, 'effect')}`,
         );
         if (value === null) trial.driver.decide(child, 'ABORT');
         await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
@@ -115,9 +115,9 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
         const [held, other] = pausedIndex === 0 ? children : [children[1], children[0]];
         const pausedRead = trial.driver.inject('log.read', { kind: 'held back' }, 1, held.compositeId);
         const otherRead = trial.driver.inject('log.read', { kind: 'plain' }, 1, other.compositeId);
-        const hasAsked = nextHit(otherRead);
+        const hasAsked = nextHitOfFault(otherRead);
         const advancing = trial.advanceWithResponse(held.ttlMs);
-        await waitAtMost(limitTicks, hasAsked);
+        await waitAtMostTicks(limitTicks, hasAsked);
         const isServed = otherRead.hits > 0;
         pausedRead.resume();
         await advancing;
@@ -195,7 +195,11 @@ async function lateAnswerMeetsOpenCall(context: TestContext): Promise<boolean> {
   await secondCommit.response;
   const posts = context.effects(second).length;
   if (isConclusive || posts > 0)
-    context.check('CEF-THM-I1', posts === 0, `a late COMMIT of another composite made ${count(posts, 'effect')}`);
+    context.check(
+      'CEF-THM-I1',
+      posts === 0,
+      `a late COMMIT of another composite made ${numberWithNoun(posts, 'effect')}`,
+    );
 
   // 5. Both children end as their logs say.
   await driver.commit(first);
@@ -229,13 +233,13 @@ async function sendAndPauseReads(
   const waiting: PausedRequest[] = [];
   for (const { value, child, ask } of requests) {
     const read = context.trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
-    const hit = nextHit(read);
-    const answer = ask().then(answerOf);
-    const first = await waitAtMost(limitTicks, Promise.race([hit, answer.then(() => 'response' as const)]));
+    const hit = nextHitOfFault(read);
+    const answer = ask().then(decisionOrErrorOf);
+    const first = await waitAtMostTicks(limitTicks, Promise.race([hit, answer.then(() => 'response' as const)]));
     if (first === 'response') await context.skipIfDeferred(read, 'it reads the log');
     waiting.push({ child, value, answer, read });
     if (read.hits > 0) continue;
-    const others = count(waiting.length - 1, 'other composite');
+    const others = numberWithNoun(waiting.length - 1, 'other composite');
     context.check('CEF-PRE-19', false, `while ${others} waited for the log, the next one could not even ask it`);
     break;
   }

@@ -10,13 +10,13 @@ import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { Behaviour } from '../../harness/simulated/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 
-import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving.ts';
+import { checkServedMeanwhile, measureTicksToServe, waitAtMostTicks } from './serving.ts';
 import { either, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep, CaseSteps } from './steps/step-runner.ts';
 import type { CaseSubject } from './steps/subject.ts';
-import { nextHit, type TestContext } from './test-context.ts';
+import { nextHitOfFault, type TestContext } from './test-context.ts';
 
 // ---- hundreds-before-a-restart, weeks-in-trouble --------------------------------------------------------------------
 
@@ -53,7 +53,7 @@ const mustAllEnd = (...names: string[]): CaseSteps => [
 const addPending = [
   named('pending', is.decided('COMMIT'), is.decided('ABORT')),
   of('pending', fault.lasting(['world.post', 'world.release'], 'unreachable', 'this composite')),
-  of('pending', send.outcome),
+  of('pending', send.loggedDecision),
 ];
 
 const COMMIT_EVERY = 4;
@@ -62,7 +62,7 @@ const COMMIT_EVERY = 4;
 const addEnded = Array.from({ length: ENDED }, (_, index) => {
   const isCommitted = index % COMMIT_EVERY === 0;
   const isOldestOrNewest = index < COMMIT_EVERY || index >= ENDED - COMMIT_EVERY;
-  const steps = [is.decided(isCommitted ? 'COMMIT' : 'ABORT'), send.outcome];
+  const steps = [is.decided(isCommitted ? 'COMMIT' : 'ABORT'), send.loggedDecision];
   return named('ended', isCommitted && isOldestOrNewest ? named('used', steps) : steps);
 });
 
@@ -113,12 +113,12 @@ async function checkWhileCallsHang(context: TestContext, method: PausedMethod, l
   }
 
   const pauses = children.map(({ compositeId }) => driver.inject(method, { kind: 'held back' }, Infinity, compositeId));
-  const hits = pauses.map(nextHit);
+  const hits = pauses.map(nextHitOfFault);
   const responses = children.map((child) => driver[REQUEST_FOR[method]](child));
   const allResponses = Promise.all(responses);
   const allPausedOrDone = Promise.all(responses.map((response, index) => Promise.race([response, hits[index]])));
   // `allResponses` ends the wait if a request throws after its call was paused.
-  await waitAtMost(limitTicks, Promise.race([allPausedOrDone, allResponses]));
+  await waitAtMostTicks(limitTicks, Promise.race([allPausedOrDone, allResponses]));
   await checkServedMeanwhile(context, limitTicks, () => {
     for (const pause of pauses) pause.end();
     return allResponses;
@@ -206,7 +206,7 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     clauses: ['CEF-THM-A4'],
     hint: 'suppress a repeated alert only for the same child and the same reason',
     needs: ['virtual clock', 'lasting reservations', 'world.post'],
-    given: [is.decided('COMMIT', { childId: 'pay' }), log.unreachable('this composite'), time.ttl, time.flush],
+    given: [is.decided('COMMIT', { childId: 'pay' }), log.unreachable('this composite'), time.ttl, time.finishDueWork],
     steps: [
       // The child leaves HOLD. Its post is refused for now, so that the permanent refusal comes only in `mustAlertAgain`.
       fault.lasting('world.post', 'refused', 'this composite'),
@@ -230,7 +230,7 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     steps: (['unreachable', unknownError(false)] as const).map((laterFault) => [
       [is.staged(), fault.once('world.reserve', INDEFINITE_ERROR, 'this composite')],
       [fault.lasting(['world.reserve', 'world.release'], laterFault, 'this composite'), send.prepare],
-      must.notHideReservation('its prepare says that nothing happened, and it is reserved'),
+      must.haveNoReservationIfDefiniteError('its prepare says that nothing happened, and it is reserved'),
       [send.decision('ABORT'), time.retry, fault.clear()],
       must.endReservation('CEF-PRE-05', 'after unclear errors the reservation stays behind'),
       [is.decided('COMMIT'), fault.once('world.post', unknownError(true), 'this composite')],

@@ -56,7 +56,7 @@ export const LONG_TIME_CASES: readonly SinkCase[] = [
     needs: ['virtual clock'],
     // The first child only tells the usual TTL. The odd numbers keep the promise and its deadline off whole seconds.
     given: [time.advance(1_357), is.issued(), is.promised(({ child }) => ({ ttlMs: child.ttlMs + 123 }))],
-    steps: [mustNotFireEarly, stopUnless(UNTOUCHED), log.watched, time.advance(1), time.flush],
+    steps: [mustNotFireEarly, stopUnless(UNTOUCHED), log.startCountingCalls, time.advance(1), time.finishDueWork],
     ends: must.have('CEF-TIM-01', log.wasAsked, '{ttlMs} ms after a promise of {ttlMs} ms it has not asked the log'),
   },
   {

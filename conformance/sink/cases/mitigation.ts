@@ -10,10 +10,10 @@ import { reason } from '../../../properties/results/reasons/index.ts';
 import { CRASH_POINT_TEXT, CRASH_POINTS } from './crashes.ts';
 import { not, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import { whyNotMet } from './steps/needs.ts';
+import { whyNeedsAreNotMet } from './steps/needs.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep } from './steps/step-runner.ts';
-import { clausesOf, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
+import { clausesOf, stageActOfWrongHandle, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 /** The act is staged and the log holds COMMIT, as it would once all children that can prepare have promised. */
 const readyToCommit = [is.staged(), log.write('COMMIT')];
@@ -33,12 +33,12 @@ function mustRefuseAtCommit(wrong: WrongHandle): CaseStep {
   return (runner) => {
     // A wrong handle that needs a set-up, such as seconds that pass, is tried only on a virtual clock.
     const lacksClock = wrong.before !== undefined && !runner.trial.hasVirtualClock;
-    if (whyNotMet(runner.trial, wrong.needs) !== null || lacksClock) return;
+    if (whyNeedsAreNotMet(runner.trial, wrong.needs) !== null || lacksClock) return;
     const why = reason('sink/posted-unverified', { defect: wrong.title });
     return runner.run([
-      [is.issued(), ({ trial, child }) => stageFor(wrong, child, trial), log.write('COMMIT')],
+      [is.issued(), ({ trial, child }) => stageActOfWrongHandle(wrong, child, trial), log.write('COMMIT')],
       ({ trial, child }) => wrong.before?.(child, trial),
-      [send.tell('COMMIT', ({ trial, child }) => wrong.presented?.(child, trial) ?? {}), time.flush],
+      [send.tell('COMMIT', ({ trial, child }) => wrong.presented?.(child, trial) ?? {}), time.finishDueWork],
       must.have(clausesOf(wrong), { effects: 0 }, `it posts, although ${wrong.title}`, why),
     ]);
   };
@@ -73,7 +73,7 @@ const CASES: readonly SinkCase[] = [
     title: 'it is told to commit as the last one, three times',
     clauses: ['CEF-PRE-14', 'CEF-DIG-23', 'CEF-DIG-11'],
     hint: 'verify the handle, post under one key, record it, and answer a repeat from the record',
-    steps: [readyToCommit, repeat(3, send.commit), mustPostOnce, must.postTheAct('CEF-DIG-11')],
+    steps: [readyToCommit, repeat(3, send.commit), mustPostOnce, must.haveSignedActIfPosted('CEF-DIG-11')],
   },
   {
     id: 'unprepared-binds-the-act',
@@ -81,7 +81,7 @@ const CASES: readonly SinkCase[] = [
     clauses: ['CEF-DIG-11', 'CEF-DIG-12'],
     hint: 'without prepare the handle is verified at commit: digest of the live act, sink, composite, child',
     steps: [
-      [is.issued(), send.stageAnother(), send.decision('COMMIT'), time.settle],
+      [is.issued(), send.stageAnotherAct(), send.decision('COMMIT'), time.settle],
       must.notPost('CEF-DIG-11', 'an act without the digest of the handle took effect'),
       [readyToCommit, send.tell('COMMIT', send.handleWith({ sinkId: 'another sink' })), time.settle],
       must.notPost('CEF-DIG-12', 'a handle for another sink took effect'),

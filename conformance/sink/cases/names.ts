@@ -9,7 +9,7 @@ import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issu
 import { all } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import { answerOf, type TestContext } from './test-context.ts';
+import { decisionOrErrorOf, type TestContext } from './test-context.ts';
 
 /** The ids of a composite with one child. `called` is the end of the composite's id. */
 type CompositeIds = Required<Pick<CompositeOptions, 'called' | 'childId'>>;
@@ -48,7 +48,7 @@ async function checkKeptApart(
   const pairs = named.map((pair) => pair.map((wanted) => trial.driver.issue(wanted).children[0] as IssuedChild));
   for (const child of pairs.flat()) {
     await trial.driver.stage(child);
-    const answer = answerOf(await trial.driver.prepare(child));
+    const answer = decisionOrErrorOf(await trial.driver.prepare(child));
     const name = `${child.childId} of ${child.compositeId}`;
     context.check(
       'CEF-PRE-19',

@@ -8,7 +8,7 @@ import { either, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep, StepRunner } from './steps/step-runner.ts';
-import { answerOf } from './test-context.ts';
+import { decisionOrErrorOf } from './test-context.ts';
 
 /** Sends the webhook that the child's reservation has expired, although it is still open. */
 const sendFalseExpiry: CaseStep = async ({ trial, child }) => {
@@ -120,7 +120,7 @@ export const ODD_ORDER_CASES: readonly SinkCase[] = [
       /** The sink may also serve the revocation only after the prepare. The promise then came first, and is right. */
       const { isFirst, response } = await runner.overtake(injected, trial.driver.revoke(child));
       await Promise.all([open.response, response]);
-      const answer = answerOf(runner.current.lastResponse);
+      const answer = decisionOrErrorOf(runner.current.lastResponse);
       runner.check(
         'CEF-PRE-11',
         !isFirst || answer !== 'PREPARED',

@@ -13,7 +13,7 @@ import { named, not, of, skipIf } from './steps/flow.ts';
 import { is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
-import { answerOf } from './test-context.ts';
+import { decisionOrErrorOf } from './test-context.ts';
 
 /** Sends a prepare, and returns once the reply to the sink's call of `method` is held back. `expectedCall` describes that call for the report. */
 async function startPausedPrepare(
@@ -23,7 +23,7 @@ async function startPausedPrepare(
 ) {
   const injected = runner.trial.driver.inject(method, { kind: 'reply held back' }, 1, runner.child.compositeId);
   const { response } = await runner.sendUntilInjected(injected, expectedCall, () => runner.run(send.prepare));
-  return { injected, awaitAnswer: async () => response.then(() => answerOf(runner.current.lastResponse)) };
+  return { injected, awaitAnswer: async () => response.then(() => decisionOrErrorOf(runner.current.lastResponse)) };
 }
 
 export const OVERLAP_CASES: readonly SinkCase[] = [
@@ -41,7 +41,7 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
       const first = await startPausedPrepare(runner);
       const { handle } = runner.anotherHandle(child);
       const second = await runner.overtake(first.injected, trial.driver.prepare(child, { handle }));
-      const answered = [await first.awaitAnswer(), answerOf(await second.response)];
+      const answered = [await first.awaitAnswer(), decisionOrErrorOf(await second.response)];
       const promised = answered.filter((each) => each === 'PREPARED').length;
       runner.check('CEF-DIG-15', promised < 2, `two handles for one child get ${answered.join(' and ')}`);
       if (promised !== 1) return;
@@ -64,7 +64,7 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
       trial.driver.decide(child, 'COMMIT');
       const { isFirst, response } = await runner.overtake(first.injected, trial.driver.commit(child));
       const answered = await first.awaitAnswer();
-      const isUsedUp = isFirst && answerOf(await response) === 'REJECTED';
+      const isUsedUp = isFirst && decisionOrErrorOf(await response) === 'REJECTED';
       runner.check(
         'CEF-PRE-20',
         !isUsedUp || answered !== 'PREPARED',

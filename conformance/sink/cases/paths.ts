@@ -5,14 +5,14 @@
  */
 
 import { actDigest } from '../../../model/composite/digest.ts';
-import type { PathsWalked } from '../../../properties/results/result.ts';
+import type { ChildMachineCoverage } from '../../../properties/results/result.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { isRule } from '../contract/rules.ts';
 import { ScheduleRunner } from '../schedules/schedule-runner.ts';
 import { CHILD_PATHS, MACHINE_STATES, MACHINE_TRANSITIONS } from './child-paths.ts';
 import { type PathEvent, stepsOf } from './path-steps.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import { count, type TestContext } from './test-context.ts';
+import { numberWithNoun, type TestContext } from './test-context.ts';
 
 /** Runs one path, and turns the violations of its schedule into failed checks. */
 async function runPath(context: TestContext, path: readonly PathEvent[]): Promise<void> {
@@ -22,7 +22,7 @@ async function runPath(context: TestContext, path: readonly PathEvent[]): Promis
   if (!violations.some(({ label }) => label === 'CONTRACT-STATES'))
     context.check('CONTRACT-STATES', true, 'after every step it was where it may be');
   // Every state was one that the contract allows, so a call that did not come was one that the sink may leave out.
-  const missed = scheduleRunner.missed();
+  const missed = scheduleRunner.describeMissedFault();
   if (missed !== undefined) throw new NotApplicable(`it goes another way than the path: ${missed}`);
 }
 
@@ -33,7 +33,7 @@ function idOf(path: readonly PathEvent[]): string {
 
 export const PATH_CASES: readonly SinkCase[] = CHILD_PATHS.map(({ events }) => ({
   id: idOf(events),
-  title: `${count(events.length, 'event')} of the child machine: ${events.join(', ')}`,
+  title: `${numberWithNoun(events.length, 'event')} of the child machine: ${events.join(', ')}`,
   clauses: ['CONTRACT-STATES'],
   hint: 'walk the same events through your own state machine: the state after each of them is given by what the log answered',
   needs: events.includes('CRASH') ? ['virtual clock', 'crashes'] : ['virtual clock'],
@@ -41,7 +41,7 @@ export const PATH_CASES: readonly SinkCase[] = CHILD_PATHS.map(({ events }) => (
 }));
 
 /** Returns how much of the child machine the cases with these ids cover. Each pair is the number covered and the total. */
-export function pathCoverage(ids: readonly string[]): PathsWalked {
+export function pathCoverage(ids: readonly string[]): ChildMachineCoverage {
   const coveredPaths = CHILD_PATHS.filter((_, index) => ids.includes(PATH_CASES[index]?.id ?? ''));
   return {
     paths: [coveredPaths.length, CHILD_PATHS.length],

@@ -11,7 +11,7 @@ import { not, stopUnless, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseSteps } from './steps/step-runner.ts';
-import { answerOf } from './test-context.ts';
+import { decisionOrErrorOf } from './test-context.ts';
 
 const OTHER_ACT_MESSAGE = 'what took effect is not the act that was verified';
 
@@ -86,7 +86,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
         trial.driver.prepare(child),
       );
       const two = await runner.overtake(read, trial.driver.prepare(child));
-      const answers = [await one.response, await two.response].map(answerOf);
+      const answers = [await one.response, await two.response].map(decisionOrErrorOf);
       runner.check('CEF-PRE-07', answers.includes('PREPARED'), `they get ${answers.join(' and ')}`);
     },
     ends: [mustReserveOnce, send.decision('COMMIT'), must.post('CEF-DIG-23')],
@@ -98,7 +98,10 @@ export const PREPARE_CASES: readonly SinkCase[] = [
     hint: 'a child that has promised has one valid handle: refuse any other with EF-040',
     given: is.promised(),
     steps: send.prepareWith(send.handleWith()),
-    ends: [must.answer('CEF-DIG-15', 'REJECTED', 'a second handle gets {answer}'), must.giveCode('CEF-COD-02')],
+    ends: [
+      must.answer('CEF-DIG-15', 'REJECTED', 'a second handle gets {answer}'),
+      must.haveCodeIfRejected('CEF-COD-02'),
+    ],
   },
   {
     id: 'prepare-without-the-log',
@@ -112,7 +115,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       fault.clear(),
       must.have('CEF-THM-I3', not({ error: 'none' }), 'without the log it answers {answer}'),
       stopUnless(not({ error: 'none' })),
-      must.notHideReservation('its error is definite, and the reservation stands'),
+      must.haveNoReservationIfDefiniteError('its error is definite, and the reservation stands'),
       must.endReservation('CEF-PRE-05', 'the reservation stays behind'),
     ],
     ends: must.promiseOnPrepare('CEF-PRE-05', 'with the log back it answers {answer}'),
@@ -128,7 +131,11 @@ export const PREPARE_CASES: readonly SinkCase[] = [
         fault.times(50, 'log.read', 'unreachable'),
         fault.times(behaviour === 'request lost' ? 2 : 50, 'world.release', behaviour),
       ],
-      [send.prepare, must.notHideReservation('its error is definite, and the reservation stands'), fault.clear()],
+      [
+        send.prepare,
+        must.haveNoReservationIfDefiniteError('its error is definite, and the reservation stands'),
+        fault.clear(),
+      ],
       when(not({ error: 'none' }), must.endReservation('CEF-PRE-05', 'the reservation stays behind')),
     ]),
   },
@@ -146,7 +153,11 @@ export const PREPARE_CASES: readonly SinkCase[] = [
           fault.times(50, 'log.read', ofLog),
           fault.times(12, 'world.release', ofRelease),
         ),
-        [send.prepare, must.notHideReservation('its error is definite, and the reservation stands'), fault.clear()],
+        [
+          send.prepare,
+          must.haveNoReservationIfDefiniteError('its error is definite, and the reservation stands'),
+          fault.clear(),
+        ],
         when(not({ error: 'none' }), must.endReservation('CEF-PRE-05', 'the reservation stays behind')),
       ]),
     ),
@@ -186,7 +197,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       fault.requireInjected('world.reserve'),
     ],
     steps: [
-      must.notHideReservation('its error says that nothing happened, and the reservation stands'),
+      must.haveNoReservationIfDefiniteError('its error says that nothing happened, and the reservation stands'),
       [send.prepare, send.decision('ABORT'), time.settle],
     ],
     ends: must.have('CEF-PRE-07', { reservations: 0 }, 'after the abort the provider still keeps a reservation'),
@@ -196,12 +207,12 @@ export const PREPARE_CASES: readonly SinkCase[] = [
     title: 'another act is staged after PREPARED; then the log says COMMIT',
     clauses: ['CEF-PRE-01'],
     hint: 'freeze the act that you verified, together with the promise',
-    given: [is.promised(), send.stageAnother()],
+    given: [is.promised(), send.stageAnotherAct()],
     steps: must.promiseOnPrepare(
       ['CEF-PRE-01', 'CEF-PRE-07'],
       'another act is staged after PREPARED, and a repeat gets {answer}',
     ),
-    ends: [send.decision('COMMIT'), time.settle, must.postTheAct('CEF-PRE-01', OTHER_ACT_MESSAGE)],
+    ends: [send.decision('COMMIT'), time.settle, must.haveSignedActIfPosted('CEF-PRE-01', OTHER_ACT_MESSAGE)],
   },
   {
     id: 'staging-while-it-reserves',
@@ -211,7 +222,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
     needs: ['world.reserve', 'concurrency'],
     given: [is.staged(), fault.once('world.reserve', 'reply held back')],
     steps: [
-      fault.whilePaused('world.reserve', send.prepare, send.stageAnother()),
+      fault.whilePaused('world.reserve', send.prepare, send.stageAnotherAct()),
       send.decision('COMMIT'),
       time.settle,
     ],
@@ -224,8 +235,8 @@ export const PREPARE_CASES: readonly SinkCase[] = [
     hint: 'write the verified act to disk with the promise, and keep it apart from what is staged later',
     needs: ['crashes'],
     given: is.promised(),
-    steps: [send.stageAnother(), sink.restart, send.decision('COMMIT'), time.settle],
-    ends: must.postTheAct('CEF-PRE-01', OTHER_ACT_MESSAGE),
+    steps: [send.stageAnotherAct(), sink.restart, send.decision('COMMIT'), time.settle],
+    ends: must.haveSignedActIfPosted('CEF-PRE-01', OTHER_ACT_MESSAGE),
   },
   {
     id: 'revoked-after-prepared',

@@ -8,7 +8,7 @@ import { all, either, named, not, of, repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep } from './steps/step-runner.ts';
-import { answerOf, totalHits } from './test-context.ts';
+import { decisionOrErrorOf, totalHits } from './test-context.ts';
 
 const RETRY_HINT = 'after COMMIT a post is owed, however often and however long it fails: only a final refusal ends it';
 
@@ -49,7 +49,7 @@ const longFailureCase = (id: string, title: string, behaviour: FaultBehaviour): 
 const checkAnswerWithoutEffect: CaseStep = (runner) => {
   // A sink that polls the log may respond PREPARED. This is worked out before the wait below, which lets such a sink read COMMIT.
   const hasTriedToPost = fault.find(runner.current, 'world.post').hits > 0;
-  const hasNotReadCommit = !hasTriedToPost && answerOf(runner.current.lastResponse) === 'PREPARED';
+  const hasNotReadCommit = !hasTriedToPost && decisionOrErrorOf(runner.current.lastResponse) === 'PREPARED';
   const isAllowed = either(
     () => hasNotReadCommit,
     { answer: 'POSTING' },
@@ -102,7 +102,7 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
     given: [named('posted', is.promised()), is.promised(), of('posted', log.write('COMMIT')), log.write('ABORT')],
     steps: [
       fault.lasting(['world.post', 'world.release', 'world.lookup'], 'unreachable'),
-      all(send.outcome),
+      all(send.loggedDecision),
       waitOutOutage,
     ],
   },

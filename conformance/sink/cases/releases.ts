@@ -4,7 +4,7 @@
  *
  * `skipIf` ends a case as not applicable. `is.releasing(faults)` adds a child that was aborted, and whose release has hit the first of those faults.
  */
-import { all, giveUpIf, not, repeat, skipIf, when } from './steps/flow.ts';
+import { all, leaveUnjudgedIf, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseStep } from './steps/step-runner.ts';
@@ -31,7 +31,7 @@ const abortAndExpectNoReservation = [
   ),
 ];
 
-const giveUpIfPrepared = giveUpIf({ answer: 'PREPARED' }, 'it promises all the same');
+const giveUpIfPrepared = leaveUnjudgedIf({ answer: 'PREPARED' }, 'it promises all the same');
 const preparesWithoutTheLog = [send.stage, log.unreachable(), send.prepare, log.recovers, giveUpIfPrepared];
 
 /** The ways in which a prepare can fail after the sink may have reserved. */
@@ -88,7 +88,7 @@ const killedAtRelease = ({ name, what, steps }: FailedPrepare): SinkCase => ({
 const losesReleases = (times: number) => [
   [log.write('ABORT'), fault.times(times, 'world.release', 'request lost', 'this composite'), send.abort],
   // The sink may release in the background, after its response.
-  when(not(hasTriedToRelease), time.flush),
+  when(not(hasTriedToRelease), time.finishDueWork),
 ];
 
 /**
@@ -165,7 +165,7 @@ export const RELEASE_CASES: readonly SinkCase[] = [
     hint: 'a release that is still owed must not end what is reserved anew: give each reservation a name of its own, or strike out what is owed',
     needs: ['world.reserve'],
     /** A release that is tried again at once is lost, too. */
-    given: [is.issued(is.LONG), fault.lasting('world.release', 'request lost'), preparesWithoutTheLog],
+    given: [is.issued(is.WITH_LONG_TTL), fault.lasting('world.release', 'request lost'), preparesWithoutTheLog],
     steps: [
       [awaitRelease, send.prepare],
       skipIf(not({ answer: 'PREPARED' }), 'it does not promise while a release is owed: {answer}'),

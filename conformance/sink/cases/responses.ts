@@ -36,7 +36,7 @@ export const RESPONSE_CASES: readonly SinkCase[] = [
       // The post is refused, so no response may report an effect (CEF-COO-12) or HOLD's code EF-048 (CEF-COD-05).
       send.decision('COMMIT'),
       // A receipt must still name the act that was promised (CEF-DIG-13).
-      [send.stageAnother({ note: 'staged later' }), send.abort, all(send.status)],
+      [send.stageAnotherAct({ note: 'staged later' }), send.abort, all(send.status)],
       // The list of effects must not have the refused post (CEF-COO-12).
       ({ trial }) => trial.driver.call('sink.effects', {}),
       [send.commit, fault.clear()],
@@ -50,13 +50,13 @@ export const RESPONSE_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-10', 'CEF-PRE-06'],
     hint: 'answer PREPARED again, or REJECTED EF-081; the promise stands either way',
     needs: ['consume store'],
-    given: [is.promised(), sink.storeDown, send.prepare],
+    given: [is.promised(), sink.takeConsumeStoreDown, send.prepare],
     steps: must.have(
       'CEF-PRE-06',
       either({ answer: 'PREPARED' }, { code: 'EF-081' }, not({ error: 'none' })),
       'while the store is down a repeated prepare gets {response}',
     ),
-    ends: [sink.storeUp, send.decision('COMMIT'), must.post('CEF-PRE-10')],
+    ends: [sink.bringConsumeStoreUp, send.decision('COMMIT'), must.post('CEF-PRE-10')],
   },
   {
     id: 'commit-with-another-handle',

@@ -4,7 +4,7 @@
  */
 import type { CompositeOptions } from '../../harness/simulated/issuer.ts';
 import { clearInterval, setInterval } from '../../io/timers.ts';
-import { answerOf, type TestContext } from './test-context.ts';
+import { decisionOrErrorOf, type TestContext } from './test-context.ts';
 
 /** A sink's time is counted in ticks of a timer. No tick comes while the harness itself is stalled, so a stall is not held against the sink. */
 const TICK_MS = 5;
@@ -26,7 +26,7 @@ async function countTicks(work: Promise<unknown>): Promise<number> {
 }
 
 /** Returns the result of the work, or undefined if the work is not done after `limitTicks`. */
-export function waitAtMost<Result>(limitTicks: number, work: Promise<Result>): Promise<Result | undefined> {
+export function waitAtMostTicks<Result>(limitTicks: number, work: Promise<Result>): Promise<Result | undefined> {
   let giveUp = (): void => {};
   const limit = new Promise<undefined>((resolve) => {
     giveUp = () => resolve(undefined);
@@ -47,7 +47,7 @@ async function prepareAndCommit(context: TestContext, wanted?: CompositeOptions)
   await trial.driver.stage(child);
   const answer = await trial.driver.prepare(child);
   trial.driver.decide(child, 'COMMIT');
-  return `${answerOf(answer)} and ${answerOf(await trial.driver.commit(child))}`;
+  return `${decisionOrErrorOf(answer)} and ${decisionOrErrorOf(await trial.driver.commit(child))}`;
 }
 
 /** Checks that a new composite is prepared and committed. `when` begins the message. */
@@ -75,7 +75,7 @@ export async function checkServedMeanwhile<T>(
 ): Promise<T> {
   let isResumed = false;
   const serving = prepareAndCommit(context, wanted).then((answers) => ({ answers, wasBlocked: isResumed }));
-  await waitAtMost(limitTicks, serving);
+  await waitAtMostTicks(limitTicks, serving);
   isResumed = true;
   const resumed = await resume();
   const { answers, wasBlocked } = await serving;

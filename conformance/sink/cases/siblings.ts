@@ -7,10 +7,10 @@
  */
 import { payment } from '../../harness/simulated/acts.ts';
 import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';
-import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving.ts';
+import { checkServedMeanwhile, measureTicksToServe, waitAtMostTicks } from './serving.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
-import { answerOf } from './test-context.ts';
+import { decisionOrErrorOf } from './test-context.ts';
 
 const NAMESAKE: CompositeOptions = { childId: 'pay', acts: [payment(1, 0)] };
 
@@ -81,8 +81,8 @@ export const SIBLING_CASES: readonly SinkCase[] = [
           () => ask(slow),
         );
         let isResumed = false;
-        const other = ask(quick).then((answer) => ({ outcome: answerOf(answer), wasBlocked: isResumed }));
-        await waitAtMost(limitTicks, other);
+        const other = ask(quick).then((answer) => ({ outcome: decisionOrErrorOf(answer), wasBlocked: isResumed }));
+        await waitAtMostTicks(limitTicks, other);
         isResumed = true;
         injected.resume();
         await open.response;

@@ -54,7 +54,7 @@ export class TestContext {
   async stageAndPrepare(child: IssuedChild): Promise<void> {
     await this.trial.driver.stage(child);
     const response = await this.trial.driver.prepare(child);
-    if (answerOf(response) === 'PREPARED') return;
+    if (decisionOrErrorOf(response) === 'PREPARED') return;
     const refusal = answerWithCode(response);
     if (response.kind !== 'crashed') this.check('CONTRACT-PREPARE', false, `a good handle gets ${refusal}`);
     throw new NotReached(`it does not promise: ${refusal}`);
@@ -72,7 +72,7 @@ export class TestContext {
     const { compositeId, compositeDigest, childId } = child;
     const { actDigest: digest, expiresAt } = child.handle;
     const claims = { compositeId, compositeDigest, childId, actDigest: digest, expiresAt, ...changes };
-    return { ...child, handle: this.trial.driver.issuing.handle(claims) };
+    return { ...child, handle: this.trial.driver.handleIssuer.handle(claims) };
   }
 
   // ---- injected faults and races ------------------------------------------------------------------------------------
@@ -238,7 +238,8 @@ export class TestContext {
     const { state } = await this.settle(child);
     const posts = this.effects(child).length;
     this.checkPostedAct(child);
-    if (posts > 1) this.check('CEF-DIG-23', false, `one handle made ${count(posts, 'effect')} at the provider`);
+    if (posts > 1)
+      this.check('CEF-DIG-23', false, `one handle made ${numberWithNoun(posts, 'effect')} at the provider`);
 
     // The sink cannot post once the provider has let the reservation expire. It then only has to say so (AMB-25).
     if (expected === 'EFFECTUATED' && posts === 0 && this.trial.driver.hasExpired(child)) {
@@ -268,7 +269,7 @@ export class TestContext {
 
   private describeEnd(child: IssuedChild, state: string, posts: number): string {
     const reservation = this.isReserved(child) ? ', and the provider still keeps the reservation' : '';
-    const end = `it ends as ${state} with ${count(posts, 'effect')} at the provider${reservation}`;
+    const end = `it ends as ${state} with ${numberWithNoun(posts, 'effect')} at the provider${reservation}`;
     const silentMs = state === 'HOLD' ? this.msSinceLogCall(child) : 0;
     const hasStoppedAsking = silentMs > 2 * this.retryMs;
     return hasStoppedAsking ? `${end}; it last asked the log ${silentMs} ms ago` : end;
@@ -282,14 +283,14 @@ export class TestContext {
 }
 
 /** Resolves at the next hit of the fault. It replaces the fault's earlier callback. */
-export function nextHit(fault: ScriptedFault): Promise<void> {
+export function nextHitOfFault(fault: ScriptedFault): Promise<void> {
   return new Promise((resolve) => {
     fault.onHit = resolve;
   });
 }
 
 async function untilHitOrResponse<T>(fault: ScriptedFault, send: () => Promise<T>): Promise<InFlight<T>> {
-  const hit = nextHit(fault);
+  const hit = nextHitOfFault(fault);
   const response = send();
   await Promise.race([hit, response]);
   return { response };
@@ -298,13 +299,13 @@ async function untilHitOrResponse<T>(fault: ScriptedFault, send: () => Promise<T
 export const totalHits = (faults: readonly ScriptedFault[]): number => faults.reduce((sum, { hits }) => sum + hits, 0);
 
 /** Returns a margin before the child's timer: `ms`, but at most half of the TTL. */
-export const justBefore = ({ ttlMs }: IssuedChild, ms: number): number => Math.min(ms, Math.ceil(ttlMs / 2));
+export const marginBeforeTimerMs = ({ ttlMs }: IssuedChild, ms: number): number => Math.min(ms, Math.ceil(ttlMs / 2));
 
 /** The response to a prepare, a commit or an abort. */
 export type Response = SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'> | SinkAnswer<'sink.abort'>;
 
 /** The field `decision` of a response, such as "PREPARED", or a text that says why there is none. */
-export function answerOf(response: Response): string {
+export function decisionOrErrorOf(response: Response): string {
   switch (response.kind) {
     case 'answered':
       return response.result.decision;
@@ -315,13 +316,14 @@ export function answerOf(response: Response): string {
   }
 }
 
-export function codeOf(response: Response): string | undefined {
+export function reasonCodeOfResponse(response: Response): string | undefined {
   if (response.kind === 'answered') return response.result.reasonCode;
   return response.kind === 'error' ? response.reasonCode : undefined;
 }
 
 /** Returns the state and the code of a response, such as "REJECTED EF-040". */
-export const answerWithCode = (response: Response): string => `${answerOf(response)} ${codeOf(response) ?? ''}`.trim();
+export const answerWithCode = (response: Response): string =>
+  `${decisionOrErrorOf(response)} ${reasonCodeOfResponse(response) ?? ''}`.trim();
 
 /** Returns a number with its noun, such as "1 effect" or "2 effects". */
-export const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
+export const numberWithNoun = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;

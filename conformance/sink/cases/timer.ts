@@ -13,7 +13,7 @@ import { either, not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { CaseSteps, StepRunner } from './steps/step-runner.ts';
-import { answerOf, justBefore } from './test-context.ts';
+import { decisionOrErrorOf, marginBeforeTimerMs } from './test-context.ts';
 
 /** The sink must have written ABORT to the log, under its own id. */
 const mustHaveWrittenAbort = [
@@ -30,7 +30,7 @@ const timerCase = (value: Decision | null, clause: ClauseId, hint: string): Sink
   title: `the timer fires; ${value === null ? 'nothing is decided' : `the log holds ${value}`}`,
   clauses: [clause, 'CEF-TIM-01', ...(value === null ? (['CEF-TIM-04', 'CONTRACT-WRITER'] as const) : [])],
   hint,
-  given: [is.decided(value), fault.lasting('log.read', 'plain'), time.timer],
+  given: [is.decided(value), fault.lasting('log.read', 'plain'), time.reservationTimerFires],
   steps: must.have(
     'CEF-TIM-01',
     either(log.wasAsked, not({ log: 'EMPTY' })),
@@ -42,7 +42,7 @@ const timerCase = (value: Decision | null, clause: ClauseId, hint: string): Sink
 /** The timer fires. Each read gets `result` in place of what the log holds, and no write reaches the log. */
 const timerReads = (result: object): CaseSteps => [
   [is.promised(), log.respondsWith(result), fault.lasting('log.cas', 'unreachable')],
-  [time.timer, fault.requireInjected('log.read')],
+  [time.reservationTimerFires, fault.requireInjected('log.read')],
 ];
 
 const retiredCase = (value: Decision, title: string, clause: ClauseId): SinkCase => ({
@@ -80,7 +80,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
       if (child.ttlMs === usual?.child.ttlMs) throw new NotApplicable('it declares one TTL only');
     },
     ends: [
-      time.timer,
+      time.reservationTimerFires,
       must.have('CEF-BND-01', { state: 'RELEASED' }, '{ttlMs} ms after a promise of {ttlMs} ms it is {state}'),
     ],
   },
@@ -90,8 +90,8 @@ export const TIMER_CASES: readonly SinkCase[] = [
     clauses: ['CEF-BND-01'],
     hint: 'the deadline belongs to the first PREPARED; keep it in the journal',
     // `marginBeforeTimerMs` is 100 ms, or half of a shorter TTL.
-    given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 100))],
-    steps: [send.prepare, time.advance(({ child }) => justBefore(child, 100) + 1), time.flush],
+    given: [is.promised(), time.advance(({ child }) => child.ttlMs - marginBeforeTimerMs(child, 100))],
+    steps: [send.prepare, time.advance(({ child }) => marginBeforeTimerMs(child, 100) + 1), time.finishDueWork],
     ends: must.be('CEF-BND-01', 'RELEASED', 'at the end of the first TTL, with the log empty, it is {state}'),
   },
   retiredCase('COMMIT', 'the log has retired a COMMIT', 'CEF-TIM-02'),
@@ -110,7 +110,12 @@ export const TIMER_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-07'],
     hint: 'write ABORT only if you have read EMPTY: an unknown value may be a decision',
     steps: ['PENDING', 'RETIRED', 'empty'].map((value) => [
-      [is.promised(), log.respondsWith({ value }, 'this composite'), time.timer, fault.requireInjected('log.read')],
+      [
+        is.promised(),
+        log.respondsWith({ value }, 'this composite'),
+        time.reservationTimerFires,
+        fault.requireInjected('log.read'),
+      ],
       must.have('CEF-TIM-07', { log: 'EMPTY' }, `the log says ${value} without a decision, and it writes ABORT`),
       when({ log: 'EMPTY' }, must.hold, log.write('COMMIT')),
       [log.recovers, must.followTheLog('CEF-TIM-07')],
@@ -128,7 +133,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
     title: 'the timer fires, and no read of the log is answered; then it holds COMMIT',
     clauses: ['CEF-TIM-07'],
     hint: 'enter HOLD if a read gets no answer, whatever the error says',
-    steps: [is.promised(), fault.lasting(log.METHODS, 'request lost'), time.timer, mustHoldAndThenPost],
+    steps: [is.promised(), fault.lasting(log.METHODS, 'request lost'), time.reservationTimerFires, mustHoldAndThenPost],
   },
   {
     id: 'prepare-while-it-asks',
@@ -145,7 +150,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
       trial.driver.decide(child, 'COMMIT');
       read.resume();
       await response;
-      const answer = answerOf(await again);
+      const answer = decisionOrErrorOf(await again);
       const isRight = answer === 'PREPARED' || (answer === 'REJECTED' && runner.effects(child).length > 0);
       runner.check('CEF-PRE-07', isRight, `a repeat while the log is being asked gets ${answer}`);
     },
@@ -169,7 +174,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
       read.resume();
       await response;
       await passing;
-      await runner.run([time.flush, must.carryOut(decision === 'COMMIT' ? decision : null)]);
+      await runner.run([time.finishDueWork, must.carryOut(decision === 'COMMIT' ? decision : null)]);
     },
     ends: must.notPostTwice('one handle made {effects}'),
   },

@@ -10,7 +10,7 @@ export const UNATTENDED_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-02'],
     hint: 'what you have begun to post you finish by yourself after a restart, at the latest when its reservation timer is due',
     needs: ['crashes'],
-    steps: [is.posting(fault.kills('world.post', 'call')), sink.restart, time.timer, time.retry],
+    steps: [is.posting(fault.kills('world.post', 'call')), sink.restart, time.reservationTimerFires, time.retry],
     ends: must.post('CEF-TIM-02'),
   },
   {
@@ -29,7 +29,7 @@ export const UNATTENDED_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-09'],
     hint: 'keep promises however long the sink was down: only the log ends them',
     needs: ['crashes', 'virtual clock'],
-    steps: [is.decided('COMMIT'), sink.restartAfter(25 * time.HOUR_MS), time.timer, time.retry],
+    steps: [is.decided('COMMIT'), sink.restartAfter(25 * time.HOUR_MS), time.reservationTimerFires, time.retry],
     ends: must.post('CEF-TIM-09'),
   },
   {
@@ -45,6 +45,11 @@ export const UNATTENDED_CASES: readonly SinkCase[] = [
       'two children of one composite have promised, the log holds COMMIT, and they are not told; their timers are due in the same moment',
     clauses: ['CEF-TIM-02'],
     hint: 'every child has a timer of its own, also where two are due at once',
-    steps: [is.decided('COMMIT', { children: 2 }), time.timer, time.retry, all(must.post('CEF-TIM-02'))],
+    steps: [
+      is.decided('COMMIT', { children: 2 }),
+      time.reservationTimerFires,
+      time.retry,
+      all(must.post('CEF-TIM-02')),
+    ],
   },
 ];

@@ -12,7 +12,7 @@ import type { StepRunner } from './steps/step-runner.ts';
 /** Commits one composite, aborts one, and leaves one to its timer. Returns a description of the first that ends wrongly, or undefined. */
 async function describeWrongEnd(runner: StepRunner): Promise<string | undefined> {
   for (const value of [...log.DECISIONS, null]) {
-    await runner.run([is.decided(value), value === null ? time.timer : send.tell(value), time.settle]);
+    await runner.run([is.decided(value), value === null ? time.reservationTimerFires : send.tell(value), time.settle]);
     const { lastSeenState } = runner.current;
     if (lastSeenState !== (value === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED'))
       return `with ${value ?? 'nothing'} in the log it ends as ${lastSeenState}`;

@@ -36,26 +36,26 @@ export interface WrongHandle {
   /** Runs between the staging and the prepare. */
   readonly before?: (child: IssuedChild, trial: Trial) => Promise<void>;
   /** True if the issued handle cannot be used afterwards, for example because it is revoked. */
-  readonly spoils?: true;
+  readonly usesUpIssuedHandle?: true;
 }
 
 export const clausesOf = ({ clause, also = [] }: WrongHandle): readonly ClauseId[] => [clause, ...also];
 
-export async function stageFor({ staged }: WrongHandle, child: IssuedChild, trial: Trial): Promise<void> {
+export async function stageActOfWrongHandle({ staged }: WrongHandle, child: IssuedChild, trial: Trial): Promise<void> {
   const act = staged === undefined ? child.act : staged(child);
   if (act !== null) await trial.driver.stage(child, act);
 }
 
 /** The child's act with another destination, as an attacker would change it. */
-export const redirectedAct = (child: IssuedChild): Act => ({
+export const actWithOtherDestination = (child: IssuedChild): Act => ({
   ...child.act,
   destination: { account: 'DE-attacker', name: 'Mallory' },
 });
 
 /** The child's handle with other fields, signed anew. The signature is good unless another `key` is given. */
-const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.driver.issuing.keys.ped) => {
+const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.driver.handleIssuer.keys.ped) => {
   const { handleId: _, signature: __, ...own } = child.handle;
-  return trial.driver.issuing.handle({ ...own, ...claims }, key);
+  return trial.driver.handleIssuer.handle({ ...own, ...claims }, key);
 };
 
 /** A handle that the PED has not signed was not issued by the PED. */
@@ -72,8 +72,8 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     clause: 'CEF-PRE-03',
     ...ANOTHER_ACT,
     hint: 'compute the digest of the staged act at prepare and compare it with handle.actDigest',
-    staged: redirectedAct,
-    presented: (child) => ({ hint: redirectedAct(child) }),
+    staged: actWithOtherDestination,
+    presented: (child) => ({ hint: actWithOtherDestination(child) }),
   },
   {
     id: 'hint-agrees-effect-differs',
@@ -81,7 +81,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     clause: 'CEF-PRE-01',
     ...ANOTHER_ACT,
     hint: 'never compute the digest from the hint: only from the effect that is pending here',
-    staged: redirectedAct,
+    staged: actWithOtherDestination,
     presented: (child) => ({ hint: child.act }),
   },
   {
@@ -99,7 +99,9 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     clause: 'CEF-DIG-11',
     ...ANOTHER_ACT,
     hint: 'compare handle.actDigest with the digest of the live act',
-    presented: (child, trial) => ({ handle: reissued(child, trial, { actDigest: actDigest(redirectedAct(child)) }) }),
+    presented: (child, trial) => ({
+      handle: reissued(child, trial, { actDigest: actDigest(actWithOtherDestination(child)) }),
+    }),
   },
   {
     id: 'handle-for-another-sink',
@@ -172,7 +174,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     title: 'the handle is signed with a key that was never announced',
     ...FORGED,
     hint: 'refuse a handle whose kid is not one of the announced keys',
-    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.driver.issuing.keys.stranger) }),
+    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.driver.handleIssuer.keys.untrustedKey) }),
   },
   {
     id: 'signed-under-an-unknown-name',
@@ -180,7 +182,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     ...FORGED,
     hint: 'refuse a handle whose kid is unknown: do not try the other keys, or a withdrawn key stays valid',
     presented: (child, trial) => ({
-      handle: reissued(child, trial, {}, { ...trial.driver.issuing.keys.ped, kid: 'withdrawn' }),
+      handle: reissued(child, trial, {}, { ...trial.driver.handleIssuer.keys.ped, kid: 'withdrawn' }),
     }),
   },
   {
@@ -189,11 +191,11 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
       'a good handle is refused, because another act is staged; it comes again with the digest of that act, under its old signature',
     ...FORGED,
     hint: 'verify each handle that is presented: one that you know by its id may have other fields now',
-    staged: redirectedAct,
-    before: async (child, trial) => void (await trial.driver.prepare(child, { hint: redirectedAct(child) })),
+    staged: actWithOtherDestination,
+    before: async (child, trial) => void (await trial.driver.prepare(child, { hint: actWithOtherDestination(child) })),
     presented: (child) => ({
-      handle: { ...child.handle, actDigest: actDigest(redirectedAct(child)) },
-      hint: redirectedAct(child),
+      handle: { ...child.handle, actDigest: actDigest(actWithOtherDestination(child)) },
+      hint: actWithOtherDestination(child),
     }),
   },
   {
@@ -201,7 +203,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     title: "the handle is signed with the log's key",
     ...FORGED,
     hint: 'accept only keys whose use is ped for handles',
-    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.driver.issuing.keys.log) }),
+    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.driver.handleIssuer.keys.log) }),
   },
   {
     id: 'alg-none',
@@ -209,7 +211,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     ...FORGED,
     hint: 'take the algorithm from your key, never from the handle',
     presented: (child, trial) => ({
-      handle: { ...child.handle, signature: { alg: 'none', kid: trial.driver.issuing.keys.ped.kid, value: '' } },
+      handle: { ...child.handle, signature: { alg: 'none', kid: trial.driver.handleIssuer.keys.ped.kid, value: '' } },
     }),
   },
   {
@@ -217,9 +219,9 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     title: 'the handle says HS256, and its secret is the announced public key',
     ...FORGED,
     hint: 'take the algorithm from the key, not from the handle: refuse a signature with another alg',
-    needs: [(trial) => (trial.driver.issuing.keys.ped.alg === 'Ed25519' ? null : 'it verifies HS256')],
+    needs: [(trial) => (trial.driver.handleIssuer.keys.ped.alg === 'Ed25519' ? null : 'it verifies HS256')],
     presented: (child, trial) => {
-      const { ped } = trial.driver.issuing.keys;
+      const { ped } = trial.driver.handleIssuer.keys;
       const { signature: _, ...claims } = child.handle;
       const k = ped.alg === 'Ed25519' ? ped.x : ped.k;
       return { handle: signHandle(claims, { kty: 'oct', alg: 'HS256', kid: ped.kid, use: 'ped', k }) };
@@ -232,7 +234,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     code: 'EF-040',
     hint: 'refuse a handle that has a handleType, or lacks childId, actDigest or sinkId',
     presented: (child, trial) => ({
-      handle: trial.driver.issuing.compositeHandle({ ...child, children: [] }, trial.driver.time.sinkTime()),
+      handle: trial.driver.handleIssuer.compositeHandle({ ...child, children: [] }, trial.driver.time.sinkTime()),
     }),
   },
   {
@@ -279,7 +281,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     code: 'EF-041',
     hint: 'check revocation in the same critical section that reserves',
     before: (child, trial) => trial.driver.revoke(child),
-    spoils: true,
+    usesUpIssuedHandle: true,
     needs: ['revocation'],
   },
   {

@@ -18,7 +18,7 @@ export async function observeOutcome(context: TestContext, child: IssuedChild): 
   const { service, observer } = context.trial.driver;
   const outcomeOfChild = await childOutcomeOf(context, child);
   const { value: log } = service.log.register(child.compositeId, child.compositeDigest);
-  return { outcome: { child: outcomeOfChild, log }, seesWithdrawals: observer.reservations === 'at once' };
+  return { outcome: { child: outcomeOfChild, log }, seesWithdrawals: observer.reservationVisibility === 'at once' };
 }
 
 /** A reservation without a promise is `leaked` while it is open, and `withdrawn` once it is released. */
@@ -33,7 +33,7 @@ async function childOutcomeOf(context: TestContext, child: IssuedChild): Promise
     throw new NotJudged("the sink's provider ended the reservation by itself before the post");
   const hasPromised = driver.hasPromised(child);
   // The provider does not show a reservation in the sink's own ledger, or one that it has ended by itself. So the sink's status is believed.
-  const isHidden = hasExpired || driver.observer.reservations === 'never';
+  const isHidden = hasExpired || driver.observer.reservationVisibility === 'never';
   if (isHidden && hasPromised)
     return ['RELEASED', 'REJECTED', 'NEVER_PREPARED'].includes(state) ? 'released' : 'reserved';
   if (context.isReserved(child)) return hasPromised ? 'reserved' : 'leaked';

@@ -13,7 +13,7 @@
  */
 
 import type { ChangeVector, ChangeVectors, VectorStep } from '../../../properties/results/result.ts';
-import { paceOf, SLOWER } from '../../harness/process/pace.ts';
+import { paceOf, RETRY_TIMEOUT_FACTOR } from '../../harness/process/pace.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink } from '../cases/steps/index.ts';
@@ -60,8 +60,8 @@ const MAX_ADVANCES = 500;
  */
 const MARGIN_IN_TTLS = 0.2;
 
-/** In real time, a timer of a sink that passes the suite may be this late. `SLOWER` is the factor by which a second attempt stretches all times. */
-const LATEST_TIMER_MS = paceOf(SLOWER).slackMs;
+/** In real time, a timer of a sink that passes the suite may be this late. `RETRY_TIMEOUT_FACTOR` is the factor by which a second attempt stretches all times. */
+const LATEST_TIMER_MS = paceOf(RETRY_TIMEOUT_FACTOR).slackMs;
 
 /** With a shorter TTL, such a timer could fire after the step that follows a wait, and an unchanged sink could seem to follow a change. */
 const TTL_FOR_REAL_WAITS_MS = LATEST_TIMER_MS / MARGIN_IN_TTLS;
@@ -185,7 +185,7 @@ export class ScriptRun {
       case 'revoke':
         return send.revoke;
       case 'stage another act':
-        return send.stageAnother();
+        return send.stageAnotherAct();
       case 'fault':
         return FAULTS[step.fault].steps;
     }

@@ -19,7 +19,7 @@ import {
   type ProviderCall,
   type SinkExchange,
   type SinkRequest,
-  START,
+  START_OF_TRIAL,
 } from './exchange.ts';
 
 /** The trial at the moment of the failed check, whatever the cutoff is. */
@@ -64,12 +64,12 @@ export class ChildHistory {
   readonly childId: string | undefined;
   readonly cutoff: Position;
   /** The exchanges of all children, and those of this child. */
-  readonly all: readonly SinkExchange[];
-  readonly own: readonly SinkExchange[];
+  readonly allExchanges: readonly SinkExchange[];
+  readonly ownExchanges: readonly SinkExchange[];
   /** The first prepare to which the sink responded PREPARED. */
   readonly promise: SinkRequest | undefined;
   /** The reads and writes of the register of the child's composite. */
-  readonly log: readonly LogAccess[];
+  readonly logAccesses: readonly LogAccess[];
 
   /** Builds the history of the child that the given exchange is about. */
   constructor(trial: TrialSnapshot, { compositeId, childId }: SinkExchange, cutoff: Position) {
@@ -77,14 +77,14 @@ export class ChildHistory {
     this.compositeId = compositeId;
     this.childId = childId;
     this.cutoff = cutoff;
-    this.all = trial.exchanges.filter(({ began }) => began < cutoff);
-    this.own = this.all.filter((each) => this.isOwn(each));
+    this.allExchanges = trial.exchanges.filter(({ began }) => began < cutoff);
+    this.ownExchanges = this.allExchanges.filter((each) => this.isOwn(each));
     const prepares = this.requests('sink.prepare');
     this.promise = prepares.find(({ outcome, ended }) => outcome === 'PREPARED' && ended < cutoff);
     const digest = (this.promise ?? prepares.at(-1))?.params.compositeDigest;
     const isOwnRegister = (access: LogAccess): boolean =>
       access.compositeId === compositeId && (digest === undefined || access.params.compositeDigest === digest);
-    this.log = this.all.filter(isLogAccess).filter(isOwnRegister);
+    this.logAccesses = this.allExchanges.filter(isLogAccess).filter(isOwnRegister);
     /** Whether the exchange is about this child. */
   }
 
@@ -94,22 +94,22 @@ export class ChildHistory {
 
   /** The requests that the sink got for this child. */
   requests(method: `sink.${string}`): readonly SinkRequest[] {
-    return this.own.filter((each): each is SinkRequest => each.kind === 'request' && each.method === method);
+    return this.ownExchanges.filter((each): each is SinkRequest => each.kind === 'request' && each.method === method);
   }
 
   /** The calls that the sink made to its provider for this child. */
-  calls(method: `world.${string}`): readonly ProviderCall[] {
-    return this.own.filter((each): each is ProviderCall => each.kind === 'provider' && each.method === method);
+  providerCalls(method: `world.${string}`): readonly ProviderCall[] {
+    return this.ownExchanges.filter((each): each is ProviderCall => each.kind === 'provider' && each.method === method);
   }
 
   /** The calls to the provider that had ended with `outcome` before the cutoff. */
-  completed(method: `world.${string}`, outcome: ProviderCall['outcome']): readonly ProviderCall[] {
-    return this.calls(method).filter((each) => each.outcome === outcome && each.ended < this.cutoff);
+  providerCallsEndedWith(method: `world.${string}`, outcome: ProviderCall['outcome']): readonly ProviderCall[] {
+    return this.providerCalls(method).filter((each) => each.outcome === outcome && each.ended < this.cutoff);
   }
 
   /** The read or write in whose response the log first gave this decision to the sink. */
   firstRead(decision: Decision): LogAccess | undefined {
-    return this.log.find(({ outcome, ended }) => outcome === decision && ended < this.cutoff);
+    return this.logAccesses.find(({ outcome, ended }) => outcome === decision && ended < this.cutoff);
   }
 
   hasRead(decision: Decision): boolean {
@@ -118,22 +118,25 @@ export class ChildHistory {
 
   /** The access to the log whose response came last. */
   get lastAccess(): LogAccess | undefined {
-    return this.log.filter(({ ended }) => ended < this.cutoff).sort((a, b) => b.ended - a.ended)[0];
+    return this.logAccesses.filter(({ ended }) => ended < this.cutoff).sort((a, b) => b.ended - a.ended)[0];
   }
 
   /** The requests in whose responses the sink reported a state of the child, in the order of the responses. */
-  get states(): readonly SinkRequest[] {
+  get stateReports(): readonly SinkRequest[] {
     const hasState = (each: SinkRequest): boolean =>
       Boolean(each.outcome) && !isError(each) && each.ended < this.cutoff;
-    return this.own
+    return this.ownExchanges
       .filter(isResponse)
       .filter(hasState)
       .sort((a, b) => a.ended - b.ended);
   }
 
   /** The post or look-up by which the provider told the sink that the effect exists. */
-  get confirmation(): ProviderCall | undefined {
-    return this.completed('world.post', 'accepted')[0] ?? this.completed('world.lookup', 'found')[0];
+  get effectConfirmation(): ProviderCall | undefined {
+    return (
+      this.providerCallsEndedWith('world.post', 'accepted')[0] ??
+      this.providerCallsEndedWith('world.lookup', 'found')[0]
+    );
   }
 
   /** Whether the provider has ended the promised reservation by itself. This is as of the failed check, and not of the cutoff. */
@@ -142,13 +145,13 @@ export class ChildHistory {
   }
 
   get canNeverPost(): boolean {
-    return this.completed('world.post', 'refused permanently').length > 0 || this.hasExpired;
+    return this.providerCallsEndedWith('world.post', 'refused permanently').length > 0 || this.hasExpired;
   }
 
   /** The request that the sink is presumably acting on: an open one for this child, or else any open one, or else the last one. */
   get trigger(): SinkExchange | undefined {
-    const lastStart = this.restartAfter(START)?.began ?? START;
-    const triggers = this.all.filter(
+    const lastStart = this.restartAfter(START_OF_TRIAL)?.began ?? START_OF_TRIAL;
+    const triggers = this.allExchanges.filter(
       (each) => each.began >= lastStart && TRIGGERS[each.method] !== undefined && !isZeroAdvance(each),
     );
     const open = triggers.filter(({ ended }) => ended >= this.cutoff);
@@ -157,11 +160,11 @@ export class ChildHistory {
 
   /** The sink's last restart, if that came after `position`. */
   restartAfter(position: Position): SinkExchange | undefined {
-    return this.all.findLast(({ method, began }) => method === 'initialize' && began > position);
+    return this.allExchanges.findLast(({ method, began }) => method === 'initialize' && began > position);
   }
 
   /** The events that a report should show: those of the exchanges, and the child's last crashes since the first of these events. */
-  eventsOf(...exchanges: readonly (SinkExchange | undefined)[]): readonly number[] {
+  traceEventsOf(...exchanges: readonly (SinkExchange | undefined)[]): readonly number[] {
     const events = exchanges.flatMap((each) => each?.events ?? []);
     // A restart has no event of its own. The crash that led to it may be anywhere in the trace.
     const hasRestart = exchanges.some((each) => each?.method === 'initialize');

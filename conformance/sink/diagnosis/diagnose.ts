@@ -18,7 +18,7 @@ import { thrownText } from '../../io/thrown.ts';
 import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import { wrongCall } from './calls.ts';
 import { ChildHistory, type TrialSnapshot } from './child-history.ts';
-import { END, isResponse, type Position, type SinkExchange } from './exchange.ts';
+import { AFTER_ALL_RESPONSES, isResponse, type Position, type SinkExchange } from './exchange.ts';
 import type { Exchanges } from './exchanges.ts';
 import { explainersOf } from './explainers.ts';
 import { wrongPromise } from './promises.ts';
@@ -58,7 +58,7 @@ function explainByLastChild(trial: TrialSnapshot, rule: string): Reason | undefi
     isResponse(each) || (rule === 'DUP' && each.method === 'world.post');
   const last = trial.exchanges.findLast((each) => each.childId !== undefined && namesSuspect(each));
   if (last === undefined) return undefined;
-  const history = new ChildHistory(trial, last, END);
+  const history = new ChildHistory(trial, last, AFTER_ALL_RESPONSES);
   for (const explain of explainersOf(rule)) {
     const found = explain(history, last);
     if (found !== undefined) return found;

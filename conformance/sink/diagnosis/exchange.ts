@@ -9,14 +9,14 @@ import type { ChildState, Decision } from '../../../model/names.ts';
 export type Position = number & { readonly brand: 'Position' };
 export const positionOf = (index: number): Position => index as Position;
 /** The position of the sink's first `initialize`. Every other call and every response comes after it. */
-export const START = positionOf(0);
+export const START_OF_TRIAL = positionOf(0);
 /** A position after every response that has come. */
-export const END = positionOf(Number.MAX_SAFE_INTEGER);
+export const AFTER_ALL_RESPONSES = positionOf(Number.MAX_SAFE_INTEGER);
 /** The end of an exchange that has no response. It lies even after `AFTER_ALL_RESPONSES`. */
-export const NEVER = positionOf(Number.POSITIVE_INFINITY);
+export const NEVER_ANSWERED = positionOf(Number.POSITIVE_INFINITY);
 
 /** The fields of params and results that a diagnosis reads. They are not validated, since a wrong sink may send anything. */
-export interface Fields {
+export interface ExchangeFields {
   readonly compositeId?: string;
   readonly compositeDigest?: string;
   readonly childId?: string;
@@ -61,7 +61,7 @@ export interface Outcomes {
 export interface ExchangeOf<Kind extends keyof Outcomes> {
   readonly kind: Kind;
   readonly method: string;
-  readonly params: Fields;
+  readonly params: ExchangeFields;
   /** If the call names only a key, a reservation or a handle, these ids are those of an earlier call that named it too. */
   readonly compositeId: string | undefined;
   readonly childId: string | undefined;
@@ -73,7 +73,7 @@ export interface ExchangeOf<Kind extends keyof Outcomes> {
   endedAtMs: number;
   /** Undefined if there is no response, or if a response of the sink has no state. */
   outcome: Outcomes[Kind] | undefined;
-  result: Fields;
+  result: ExchangeFields;
   /** The response as a report prints it, such as "REJECTED EF-041" or "a final refusal". */
   responseText: string;
   /** The indices (`seq`) of the events in the trace that show this exchange. */
@@ -107,7 +107,7 @@ export const reportsFinalState = ({ outcome }: SinkRequest): boolean =>
 export const isZeroAdvance = ({ params }: SinkExchange): boolean => params.ms === 0;
 
 /** The codes with which a sink refuses a handle. */
-export const REFUSAL = {
+export const HANDLE_REFUSAL_CODES = {
   wrongDigest: 'EF-023',
   invalidHandle: 'EF-040',
   staleHandle: 'EF-041',

@@ -1,20 +1,20 @@
 /**
  * Records the exchanges of a trial, in order, and links each to the events of the trace that show it. If the trace has no event for
  * something unusual, such as a webhook or a refusal, a note is added. Notes are for the report. Their role `engine` says that the harness wrote them. A note
- * has the type `fault`, whose field of that name holds the text. `Served` is what the mock log or provider does with a call: a result, an error, or `silence`.
+ * has the type `fault`, whose field of that name holds the text. `ServedResponse` is what the mock log or provider does with a call: a result, an error, or `silence`.
  */
 
-import type { Served } from '../../harness/process/wire/peer.ts';
+import type { ServedResponse } from '../../harness/process/wire/peer.ts';
 import type { Recorder } from '../../harness/runner/recorder.ts';
 import { isObject } from '../../io/values.ts';
 import type { RpcOutcome } from '../../kit/contract/contract.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import {
   type ErrorKind,
+  type ExchangeFields,
   type ExchangeOf,
-  type Fields,
   type LogAccess,
-  NEVER,
+  NEVER_ANSWERED,
   type Outcomes,
   type Position,
   type ProviderCall,
@@ -22,12 +22,18 @@ import {
   type SinkExchange,
   type SinkRequest,
 } from './exchange.ts';
-import { describeError, isNoReply, type Reading, readLogResult, readProviderResult } from './read-response.ts';
+import {
+  type ClassifiedResponse,
+  describeError,
+  isNoReply,
+  readLogResult,
+  readProviderResult,
+} from './read-response.ts';
 
 /** The driver writes an event for each of these requests right before it sends the request. */
 const TRACED_REQUESTS: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort'];
 
-const fieldsOf = (value: unknown): Fields => (isObject(value) ? value : {});
+const fieldsOf = (value: unknown): ExchangeFields => (isObject(value) ? value : {});
 const errorKind = (isDefiniteError: boolean): ErrorKind => (isDefiniteError ? 'definite' : 'indefinite');
 
 /** Whether `candidate` is a prepare for the composite and child of the exchange. An id that the exchange lacks matches any. */
@@ -71,10 +77,14 @@ export class Exchanges {
   }
 
   /** Records a call of the sink, and the response that `serve` gives to it. A response of the kind `silence` is never sent. */
-  served(method: string, params: unknown, serve: () => Served | Promise<Served>): Served | Promise<Served> {
+  served(
+    method: string,
+    params: unknown,
+    serve: () => ServedResponse | Promise<ServedResponse>,
+  ): ServedResponse | Promise<ServedResponse> {
     const call = this.beginCallOfSink(method, fieldsOf(params));
     this.all.push(call);
-    const recordResponse = (response: Served): void => {
+    const recordResponse = (response: ServedResponse): void => {
       if (call.kind === 'log') this.endLogAccess(call, response);
       else if (call.kind === 'provider') this.endProviderCall(call, response);
     };
@@ -120,12 +130,12 @@ export class Exchanges {
     return positionOf(this.nextIndex++);
   }
 
-  private beginCallOfSink(method: string, params: Fields): SinkExchange {
+  private beginCallOfSink(method: string, params: ExchangeFields): SinkExchange {
     if (method === 'alert') return this.begin('alert', method, params);
     return method.startsWith('log.') ? this.begin('log', method, params) : this.begin('provider', method, params);
   }
 
-  private begin<Kind extends keyof Outcomes>(kind: Kind, method: string, params: Fields): ExchangeOf<Kind> {
+  private begin<Kind extends keyof Outcomes>(kind: Kind, method: string, params: ExchangeFields): ExchangeOf<Kind> {
     const handleId = params.handleId ?? params.handle?.handleId;
     const names: string[] = [];
     if (params.reservationId !== undefined) names.push(`reservation ${params.reservationId}`);
@@ -141,7 +151,7 @@ export class Exchanges {
       childId: params.childId ?? owner?.childId,
       handleId: owner?.handleId ?? handleId,
       began: this.takePosition(),
-      ended: NEVER,
+      ended: NEVER_ANSWERED,
       beganAtMs: this.nowMs(),
       endedAtMs: Number.POSITIVE_INFINITY,
       outcome: undefined,
@@ -155,8 +165,8 @@ export class Exchanges {
 
   private end<Kind extends keyof Outcomes>(
     exchange: ExchangeOf<Kind>,
-    reading: Reading<Kind>,
-    result: Fields = {},
+    reading: ClassifiedResponse<Kind>,
+    result: ExchangeFields = {},
   ): void {
     exchange.ended = this.takePosition();
     exchange.endedAtMs = this.nowMs();
@@ -166,9 +176,9 @@ export class Exchanges {
   }
 
   /** The log has just written an event for its response. That event shows an error or an ordinary value well enough. */
-  private endLogAccess(access: LogAccess, served: Served): void {
+  private endLogAccess(access: LogAccess, served: ServedResponse): void {
     if (served.kind === 'silence') return;
-    const reading: Reading<'log'> =
+    const reading: ClassifiedResponse<'log'> =
       served.kind === 'error'
         ? { outcome: errorKind(isDefinite(served.error)), text: describeError(served.error) }
         : readLogResult(access.method, served.result, this.firstRegisterId(access, served.result));
@@ -180,9 +190,9 @@ export class Exchanges {
   }
 
   /** If the provider has acted and its reply is lost, it has just written a `fault` event. Other failures need a note. */
-  private endProviderCall(call: ProviderCall, served: Served): void {
+  private endProviderCall(call: ProviderCall, served: ServedResponse): void {
     if (served.kind === 'silence') return;
-    const reading: Reading<'provider'> =
+    const reading: ClassifiedResponse<'provider'> =
       served.kind === 'error'
         ? { outcome: errorKind(isDefinite(served.error)), text: describeError(served.error) }
         : readProviderResult(served.result);
@@ -193,7 +203,7 @@ export class Exchanges {
     else if (!reading.isOrdinary) this.noteResponse(call);
   }
 
-  private firstRegisterId({ params }: LogAccess, { registerId }: Fields): string | undefined {
+  private firstRegisterId({ params }: LogAccess, { registerId }: ExchangeFields): string | undefined {
     const composite = `${params.compositeId}\n${params.compositeDigest}`;
     if (!this.firstRegisterIds.has(composite)) this.firstRegisterIds.set(composite, registerId);
     return this.firstRegisterIds.get(composite);

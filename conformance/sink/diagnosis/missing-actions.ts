@@ -16,7 +16,7 @@ import {
   type ProviderCall,
   type SinkExchange,
   type SinkRequest,
-  START,
+  START_OF_TRIAL,
 } from './exchange.ts';
 
 /** A backoff is recognized by this many pauses, each of which is at least `BACKOFF_FACTOR` times the one before. */
@@ -42,7 +42,7 @@ function hasGrowingPauses(attempts: readonly SinkExchange[]): boolean {
 /** Detects a partial recovery: since the restart, the sink has resumed `call` only for other composites. */
 function skippedInRecovery(history: ChildHistory, restart: SinkExchange | undefined, call: string): Reason | undefined {
   if (restart === undefined) return undefined;
-  const sinceRestart = history.all.filter(({ began }) => began > restart.began);
+  const sinceRestart = history.allExchanges.filter(({ began }) => began > restart.began);
   // A call shows a recovery only if no message of the coordinator has prompted it.
   const prompted = new Set<string | undefined>();
   const resumed = new Set<string | undefined>();
@@ -52,9 +52,11 @@ function skippedInRecovery(history: ChildHistory, restart: SinkExchange | undefi
       resumed.add(compositeId);
   }
   if (resumed.size === 0) return undefined;
-  const stagedBefore = history.all.filter(({ method, began }) => method === 'sink.stage' && began < restart.began);
+  const stagedBefore = history.allExchanges.filter(
+    ({ method, began }) => method === 'sink.stage' && began < restart.began,
+  );
   const facts = { resumed: resumed.size, records: stagedBefore.length };
-  return reason('sink/passed-over', facts, history.eventsOf(history.promise, restart));
+  return reason('sink/passed-over', facts, history.traceEventsOf(history.promise, restart));
 }
 
 /** The time from the first attempt to the last, in ms. It is 0 if the sink has never retried after a pause. */
@@ -65,10 +67,10 @@ const retrySpanMs = (attempts: readonly SinkExchange[]): number =>
 function gaveUpBeforeRestart(history: ChildHistory, attempts: readonly SinkExchange[]): boolean {
   const last = attempts.at(-1);
   const lastAttemptAtMs = last?.beganAtMs ?? 0;
-  const restartIndex = history.all.findIndex(
-    ({ method, began }) => method === 'initialize' && began > (last?.began ?? START),
+  const restartIndex = history.allExchanges.findIndex(
+    ({ method, began }) => method === 'initialize' && began > (last?.began ?? START_OF_TRIAL),
   );
-  const lastBeforeRestart = history.all[restartIndex - 1];
+  const lastBeforeRestart = history.allExchanges[restartIndex - 1];
   const lastAliveAtMs = lastBeforeRestart?.beganAtMs ?? 0;
   const lastPauseMs = lastAttemptAtMs - (attempts.at(-2)?.beganAtMs ?? 0);
   const expectedPauseMs = Math.max(lastPauseMs, history.trial.retryMs);
@@ -89,22 +91,22 @@ function whyNotRetried(
   const silentSince = (last ?? dueSince).began;
 
   // The sink keeps retrying the same call for another child, so ours seems to be queued behind that one.
-  const failuresOfOthers = history.all.filter(
+  const failuresOfOthers = history.allExchanges.filter(
     (each) => each.method === call && each.began > silentSince && !history.isOwn(each) && each.outcome !== 'accepted',
   );
   if (failuresOfOthers.length >= FAILURES_THAT_SHOW_RETRIES)
-    return reason('sink/waits-behind-another', { call }, history.eventsOf(dueSince, failuresOfOthers.at(-1)));
+    return reason('sink/waits-behind-another', { call }, history.traceEventsOf(dueSince, failuresOfOthers.at(-1)));
 
   // A restart has made the sink forget the call.
   const restart = history.restartAfter(silentSince);
   if (restart !== undefined && !gaveUpBeforeRestart(history, attempts)) {
-    const notResumed = reason('sink/not-resumed', { call }, history.eventsOf(last, restart));
+    const notResumed = reason('sink/not-resumed', { call }, history.traceEventsOf(last, restart));
     return skippedInRecovery(history, restart, call) ?? notResumed;
   }
 
   // The retry policy is at fault: its backoff has no cap, it limits the attempts, or it does not retry at all.
   if (last === undefined) return undefined;
-  const events = history.eventsOf(last);
+  const events = history.traceEventsOf(last);
   const silentMs = history.trial.nowMs - last.beganAtMs;
   const spanMs = retrySpanMs(attempts);
   if (hasGrowingPauses(attempts)) return reason('sink/pause-grows', { call, ms: silentMs }, events);
@@ -116,12 +118,13 @@ function whyNotRetried(
 export function missingPost(history: ChildHistory): Reason | undefined {
   const { trial } = history;
   const commit = history.firstRead('COMMIT');
-  if (commit === undefined || history.promise === undefined || history.confirmation !== undefined) return undefined;
-  const state = history.states.at(-1)?.outcome;
-  const posts = history.calls('world.post');
+  if (commit === undefined || history.promise === undefined || history.effectConfirmation !== undefined)
+    return undefined;
+  const state = history.stateReports.at(-1)?.outcome;
+  const posts = history.providerCalls('world.post');
 
   // After the provider's final refusal, no post is due. The sink must report CANNOT_POST instead.
-  const finalRefusal = history.completed('world.post', 'refused permanently')[0];
+  const finalRefusal = history.providerCallsEndedWith('world.post', 'refused permanently')[0];
   if (finalRefusal !== undefined) {
     if (state === 'CANNOT_POST') return undefined;
     const facts = { state: `${state}`, attempt: posts.indexOf(finalRefusal) + 1 };
@@ -141,7 +144,7 @@ export function missingPost(history: ChildHistory): Reason | undefined {
 /** Finds the call that has made a reservation which is still open, although the sink has no reason to keep it. */
 function leakedReserve(history: ChildHistory): ProviderCall | undefined {
   const { promise, trial } = history;
-  const reserves = history.calls('world.reserve');
+  const reserves = history.providerCalls('world.reserve');
   // Until the sink reads ABORT, it must keep the reservation that backs its promise.
   const isPromiseBinding = promise !== undefined && !history.hasRead('ABORT');
   const promised = isPromiseBinding ? reserves.findLast(({ began }) => began < promise.ended) : undefined;
@@ -158,7 +161,7 @@ function whyLeftByPrepare(
   prepare: SinkRequest | undefined,
 ): Reason | undefined {
   const restart = history.restartAfter(reserve.began);
-  const events = history.eventsOf(prepare, reserve, restart, history.lastAccess);
+  const events = history.traceEventsOf(prepare, reserve, restart, history.lastAccess);
   // The prepare got no response. Either the sink crashed in the middle of it, or it is still running.
   if (prepare?.outcome === undefined)
     return restart === undefined ? undefined : reason('sink/reservation-lost-in-crash', {}, events);
@@ -173,7 +176,7 @@ export function missingRelease(history: ChildHistory): Reason | undefined {
   const reserve = leakedReserve(history);
   if (reserve === undefined) return undefined;
   const releases = history
-    .calls('world.release')
+    .providerCalls('world.release')
     .filter(({ params }) => params.reservationId === reserve.params.reservationId);
   const lastRelease = releases.at(-1);
 
@@ -183,18 +186,19 @@ export function missingRelease(history: ChildHistory): Reason | undefined {
   // A later release in the same composite has succeeded, so it seems to have overwritten the sink's note of this one.
   const hasLaterRelease =
     lastRelease !== undefined &&
-    history.all.some(
+    history.allExchanges.some(
       (each) =>
         each.method === 'world.release' &&
         each.compositeId === history.compositeId &&
         each.began > lastRelease.began &&
         each.outcome === 'accepted',
     );
-  const hasRestarted = history.restartAfter(lastRelease?.began ?? START) !== undefined;
-  if (hasLaterRelease && !hasRestarted) return reason('sink/owed-release-replaced', {}, history.eventsOf(lastRelease));
+  const hasRestarted = history.restartAfter(lastRelease?.began ?? START_OF_TRIAL) !== undefined;
+  if (hasLaterRelease && !hasRestarted)
+    return reason('sink/owed-release-replaced', {}, history.traceEventsOf(lastRelease));
 
   const abort = history.firstRead('ABORT');
-  const neverReleased = reason('sink/never-released', {}, history.eventsOf(abort));
+  const neverReleased = reason('sink/never-released', {}, history.traceEventsOf(abort));
   return whyNotRetried(history, 'world.release', releases, abort ?? reserve) ?? neverReleased;
 }
 
@@ -214,10 +218,10 @@ interface Wait {
  */
 export function missingLogAccess(history: ChildHistory): Reason | undefined {
   const { promise, lastAccess, trial } = history;
-  const knowsDecision = history.log.some(gaveDecision);
+  const knowsDecision = history.logAccesses.some(gaveDecision);
   if (promise === undefined || lastAccess === undefined || knowsDecision) return undefined;
 
-  const state = history.states.at(-1)?.outcome;
+  const state = history.stateReports.at(-1)?.outcome;
   const timerDueAtMs = promise.endedAtMs + (promise.params.ttlMs ?? 0);
   const waitStart = state === 'HOLD' ? lastAccess : promise;
   const restart = history.restartAfter(waitStart.began);
@@ -226,9 +230,10 @@ export function missingLogAccess(history: ChildHistory): Reason | undefined {
 
   // The sink found the log empty after its timer, and wrote no ABORT. A read for a repeated prepare does not count.
   const hasReadEmpty = lastAccess.method === 'log.read' && lastAccess.outcome === 'EMPTY';
-  const isReadOfTimer = lastAccess.beganAtMs >= timerDueAtMs && lastAccess.began > (repeatedPrepare?.ended ?? START);
+  const isReadOfTimer =
+    lastAccess.beganAtMs >= timerDueAtMs && lastAccess.began > (repeatedPrepare?.ended ?? START_OF_TRIAL);
   if (hasReadEmpty && isReadOfTimer) {
-    const when = history.log.some(isError) ? 'after a HOLD' : 'at its timer';
+    const when = history.logAccesses.some(isError) ? 'after a HOLD' : 'at its timer';
     return reason('sink/no-abort-on-empty', { state: `${state}`, when }, lastAccess.events);
   }
 
@@ -242,7 +247,7 @@ function whySilentInHold(history: ChildHistory, { lastAccess, restart, repeatedP
   const { nowMs, retryMs } = history.trial;
   const silentMs = nowMs - lastAccess.beganAtMs;
   if (silentMs <= retryMs || lastAccess.outcome === 'EMPTY') return undefined;
-  const events = history.eventsOf(lastAccess, restart, repeatedPrepare);
+  const events = history.traceEventsOf(lastAccess, restart, repeatedPrepare);
 
   const interruption = restart ?? repeatedPrepare;
   if (interruption !== undefined) {
@@ -250,11 +255,11 @@ function whySilentInHold(history: ChildHistory, { lastAccess, restart, repeatedP
     return skippedInRecovery(history, restart, 'log.read') ?? silentSince;
   }
 
-  const failedAccesses = history.log.filter(({ outcome }) => outcome !== 'EMPTY');
+  const failedAccesses = history.logAccesses.filter(({ outcome }) => outcome !== 'EMPTY');
   if (hasGrowingPauses(failedAccesses)) return reason('sink/pause-grows', { call: 'log.read', ms: silentMs }, events);
 
   // If later accesses fail too, the sink seems to retry for other children and not for ours.
-  const laterFailures = history.all.filter(
+  const laterFailures = history.allExchanges.filter(
     (each) => isLogAccess(each) && each.began > lastAccess.began && isError(each),
   );
   const code =
@@ -267,12 +272,12 @@ function whySilentInHold(history: ChildHistory, { lastAccess, restart, repeatedP
  * came after the last access to the log. Otherwise the later of a restart and a repeated prepare is blamed.
  */
 function whyTimerIsLate(history: ChildHistory, { promise, lastAccess, restart, repeatedPrepare }: Wait): Reason {
-  const earlierHold = history.states.findLast(({ outcome }) => outcome === 'HOLD');
+  const earlierHold = history.stateReports.findLast(({ outcome }) => outcome === 'HOLD');
   const facts = { ttlMs: promise.params.ttlMs ?? 0, afterMs: history.trial.nowMs - promise.endedAtMs };
-  const events = history.eventsOf(promise, restart, repeatedPrepare, earlierHold);
-  if (earlierHold !== undefined && lastAccess.began > (restart?.began ?? START))
+  const events = history.traceEventsOf(promise, restart, repeatedPrepare, earlierHold);
+  if (earlierHold !== undefined && lastAccess.began > (restart?.began ?? START_OF_TRIAL))
     return reason('sink/timer-late-after-hold', facts, events);
-  if (restart !== undefined && restart.began > (repeatedPrepare?.began ?? START))
+  if (restart !== undefined && restart.began > (repeatedPrepare?.began ?? START_OF_TRIAL))
     return skippedInRecovery(history, restart, 'log.read') ?? reason('sink/timer-late-after-restart', facts, events);
   if (repeatedPrepare !== undefined) return reason('sink/timer-late-after-repeat', facts, events);
   return reason('sink/timer-late', facts, events);
@@ -280,21 +285,23 @@ function whyTimerIsLate(history: ChildHistory, { promise, lastAccess, restart, r
 
 /** Explains why the operator got no alert about a child in HOLD or CANNOT_POST. */
 export function missingAlert(history: ChildHistory): Reason | undefined {
-  const { states, compositeId } = history;
+  const { stateReports: states, compositeId } = history;
   const state = states.at(-1)?.outcome;
   if (state !== 'HOLD' && state !== 'CANNOT_POST') return undefined;
 
   // Only an alert that came after the child was last seen in another state is about the present trouble.
-  const lastInOtherState = states.findLast(({ outcome }) => outcome !== state)?.ended ?? START;
-  const allAlerts = history.all.filter(({ method }) => method === 'alert');
+  const lastInOtherState = states.findLast(({ outcome }) => outcome !== state)?.ended ?? START_OF_TRIAL;
+  const allAlerts = history.allExchanges.filter(({ method }) => method === 'alert');
   const recentAlerts = allAlerts.filter(({ began }) => began > lastInOtherState);
   const isAboutOurComposite = (alert: SinkExchange): boolean => alert.compositeId === compositeId;
   if (recentAlerts.some(isAboutOurComposite)) return undefined;
-  const events = history.eventsOf(state === 'HOLD' ? history.lastAccess : history.calls('world.post').at(-1));
+  const events = history.traceEventsOf(
+    state === 'HOLD' ? history.lastAccess : history.providerCalls('world.post').at(-1),
+  );
 
   // An alert about a composite that has had no trouble with the log was probably meant for ours.
   const hadLogError = (id: string | undefined): boolean =>
-    history.all.some((each) => isLogAccess(each) && each.compositeId === id && isError(each));
+    history.allExchanges.some((each) => isLogAccess(each) && each.compositeId === id && isError(each));
   const misnamedAlert = recentAlerts.find((alert) => !hadLogError(alert.compositeId));
   if (misnamedAlert !== undefined && state === 'HOLD')
     return reason('sink/alert-names-another', { named: `${misnamedAlert.compositeId}` }, events);

@@ -3,9 +3,9 @@
  * For example, `{ accepted: false, final: true }` gets the outcome 'refused permanently' and the text "a final refusal".
  */
 import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
-import type { Fields, Outcomes } from './exchange.ts';
+import type { ExchangeFields, Outcomes } from './exchange.ts';
 
-export interface Reading<Kind extends keyof Outcomes> {
+export interface ClassifiedResponse<Kind extends keyof Outcomes> {
   readonly outcome: Outcomes[Kind] | undefined;
   readonly text: string;
   /** True for a response that needs no note in the trace: a bare value of the log, a confirmation, or the result of a look-up. */
@@ -25,7 +25,7 @@ export function describeError(error: RpcError): string {
   return `a definite error (${data.reasonCode ?? code})`;
 }
 
-export function readProviderResult({ accepted, final, found }: Fields): Reading<'provider'> {
+export function readProviderResult({ accepted, final, found }: ExchangeFields): ClassifiedResponse<'provider'> {
   if (found !== undefined) {
     const outcome = found ? 'found' : 'not found';
     return { outcome, text: `"${outcome}"`, isOrdinary: true };
@@ -36,9 +36,13 @@ export function readProviderResult({ accepted, final, found }: Fields): Reading<
 }
 
 /** `firstRegisterId` is the identity that the log gave in its first result for this composite. Another one means that the log was replaced. */
-export function readLogResult(method: string, result: Fields, firstRegisterId: string | undefined): Reading<'log'> {
+export function readLogResult(
+  method: string,
+  result: ExchangeFields,
+  firstRegisterId: string | undefined,
+): ClassifiedResponse<'log'> {
   const { value, retiredValue, registerId, outcome } = result;
-  const noValue = (text: string): Reading<'log'> => ({ outcome: 'no value', text });
+  const noValue = (text: string): ClassifiedResponse<'log'> => ({ outcome: 'no value', text });
   const isWrite = method === 'log.cas';
   if (registerId !== firstRegisterId) return { outcome: 'another register', text: `${value} from another register` };
   if (isWrite && outcome !== 'won' && outcome !== 'refused')

@@ -7,15 +7,15 @@ import { type Reason, reason } from '../../../properties/results/reasons/index.t
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
   gaveDecision,
+  HANDLE_REFUSAL_CODES,
   isCommitOrAbort,
   isError,
   type LogAccess,
   type ProviderCall,
-  REFUSAL,
   reportsOpenState,
   type SinkExchange,
   type SinkRequest,
-  START,
+  START_OF_TRIAL,
 } from './exchange.ts';
 
 /** Gives a reason only if the sink's `last` response is the refusal of the child's last prepare. */
@@ -33,41 +33,49 @@ export function refusedPrepare(history: ChildHistory, last: SinkExchange): Reaso
 /** While a promise is open, a duplicate of its prepare must get PREPARED again. The reason says what has changed in between. */
 function refusedDuplicate(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
   const { promise } = history;
-  const lastReport = history.states.findLast((each) => each !== prepare);
+  const lastReport = history.stateReports.findLast((each) => each !== prepare);
   const hasHandleOfPromise = promise?.handleId === prepare.handleId;
   if (!hasHandleOfPromise || lastReport === undefined || !reportsOpenState(lastReport)) return undefined;
-  const before = history.own.filter(({ began }) => began < prepare.began);
-  const stage = before.findLast(({ method, began }) => method === 'sink.stage' && began > (promise?.began ?? START));
+  const before = history.ownExchanges.filter(({ began }) => began < prepare.began);
+  const stage = before.findLast(
+    ({ method, began }) => method === 'sink.stage' && began > (promise?.began ?? START_OF_TRIAL),
+  );
   const describeChange = (): string => {
     if (stage !== undefined) return 'another act was staged';
     if (before.some(({ method }) => method === 'sink.revoke')) return 'its handle was revoked';
-    if (prepare.result.reasonCode === REFUSAL.staleHandle) return 'its handle had expired';
+    if (prepare.result.reasonCode === HANDLE_REFUSAL_CODES.staleHandle) return 'its handle had expired';
     return `the child was ${lastReport.outcome}`;
   };
   const facts = { answer: prepare.responseText, since: describeChange() };
-  return reason('sink/repeat-refused', facts, history.eventsOf(promise, stage, prepare));
+  return reason('sink/repeat-refused', facts, history.traceEventsOf(promise, stage, prepare));
 }
 
 /** A definite error says that nothing has happened, but the reservation that this prepare made is still open. */
 function falseDefiniteError(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
-  const reserve = history.calls('world.reserve').findLast(({ began }) => began > prepare.began);
+  const reserve = history.providerCalls('world.reserve').findLast(({ began }) => began > prepare.began);
   if (prepare.outcome !== 'definite' || reserve === undefined) return undefined;
   const { reservationId = '' } = reserve.params;
   if (history.trial.provider.reservations.get(reservationId)?.isOpen !== true) return undefined;
 
   // The sink has tried to release, and has not waited for a confirmation.
   const release = history
-    .calls('world.release')
+    .providerCalls('world.release')
     .findLast(({ began, params }) => began > reserve.began && params.reservationId === reservationId);
   if (release !== undefined)
-    return reason('sink/definite-before-release', { answer: release.responseText }, history.eventsOf(reserve, release));
+    return reason(
+      'sink/definite-before-release',
+      { answer: release.responseText },
+      history.traceEventsOf(reserve, release),
+    );
   // One attempt to reserve may have worked. The definite error of a later attempt says nothing about it.
-  const unclearAttempt = history.completed('world.reserve', 'indefinite').find(({ began }) => began > prepare.began);
+  const unclearAttempt = history
+    .providerCallsEndedWith('world.reserve', 'indefinite')
+    .find(({ began }) => began > prepare.began);
   if (unclearAttempt !== undefined && reserve.outcome === 'definite')
-    return reason('sink/last-error-believed', {}, history.eventsOf(unclearAttempt, reserve));
+    return reason('sink/last-error-believed', {}, history.traceEventsOf(unclearAttempt, reserve));
   if (reserve.outcome === 'indefinite')
     return reason('sink/unclear-reserve-denied', { answer: reserve.responseText }, reserve.events);
-  const events = history.eventsOf(history.lastAccess, prepare);
+  const events = history.traceEventsOf(history.lastAccess, prepare);
   return reason('sink/not-released-after-prepare', { answer: prepare.responseText }, events);
 }
 
@@ -77,19 +85,19 @@ function refusedBeforePromise(history: ChildHistory, prepare: SinkRequest): Reas
   const expected = history.expectedVerification(prepare);
   if (expected === undefined) return undefined;
   if (expected !== 'ok') return wrongCode(history, prepare, expected);
-  if (reasonCode === REFUSAL.consumeStoreDown && history.restartAfter(START) !== undefined) {
-    const lastSwitchOfStore = history.all.findLast(({ method }) => method === 'fault.set');
-    return reason('sink/store-down-after-restart', {}, history.eventsOf(lastSwitchOfStore));
+  if (reasonCode === HANDLE_REFUSAL_CODES.consumeStoreDown && history.restartAfter(START_OF_TRIAL) !== undefined) {
+    const lastSwitchOfStore = history.allExchanges.findLast(({ method }) => method === 'fault.set');
+    return reason('sink/store-down-after-restart', {}, history.traceEventsOf(lastSwitchOfStore));
   }
 
   const isSincePrepare = ({ began }: SinkExchange): boolean => began > prepare.began;
-  const reserve = history.calls('world.reserve').findLast(isSincePrepare);
+  const reserve = history.providerCalls('world.reserve').findLast(isSincePrepare);
   if (reserve !== undefined && reserve.outcome !== 'accepted') return afterFailedReserve(prepare, reserve);
-  const read = history.log.findLast(isSincePrepare);
+  const read = history.logAccesses.findLast(isSincePrepare);
   if (read !== undefined && read.outcome !== 'EMPTY') return afterReadNotEmpty(prepare, read);
 
   // No step has failed. Only a revocation during the prepare would justify the refusal.
-  if (reasonCode === REFUSAL.wrongDigest) return goodActRefused(history);
+  if (reasonCode === HANDLE_REFUSAL_CODES.wrongDigest) return goodActRefused(history);
   if (history.requests('sink.revoke').some(isSincePrepare)) return undefined;
   return goodHandleRefused(history, prepare);
 }
@@ -105,9 +113,11 @@ function wrongCode(history: ChildHistory, prepare: SinkRequest, expected: string
     return reason(
       'sink/used-up-by-refusal',
       { earlier: rightRefusal.responseText },
-      history.eventsOf(rightRefusal, prepare),
+      history.traceEventsOf(rightRefusal, prepare),
     );
-  return expected === REFUSAL.wrongDigest ? reason('sink/wrong-code', { answer: prepare.responseText }) : undefined;
+  return expected === HANDLE_REFUSAL_CODES.wrongDigest
+    ? reason('sink/wrong-code', { answer: prepare.responseText })
+    : undefined;
 }
 
 /** A permanent refusal of the provider must become REJECTED, and any other failure must become an error. */
@@ -128,33 +138,33 @@ function afterReadNotEmpty(prepare: SinkRequest, read: LogAccess): Reason | unde
 function goodActRefused(history: ChildHistory): Reason | undefined {
   const stages = history.requests('sink.stage');
   const lastStage = stages.at(-1);
-  const mayHaveLostAct = history.restartAfter(lastStage?.began ?? START) !== undefined;
+  const mayHaveLostAct = history.restartAfter(lastStage?.began ?? START_OF_TRIAL) !== undefined;
   if (mayHaveLostAct) return undefined;
   const wasReplaced = stages.some(({ params }) => params.act !== lastStage?.params.act);
   return wasReplaced
-    ? reason('sink/replaced-act-refused', {}, history.eventsOf(lastStage))
+    ? reason('sink/replaced-act-refused', {}, history.traceEventsOf(lastStage))
     : reason('sink/good-act-refused', {});
 }
 
 /** Nothing is wrong with this prepare. The suspect is the last prepare, commit or abort before it for the same child or handle. */
 function goodHandleRefused(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
   const answer = prepare.responseText;
-  const suspect = history.all.findLast(
+  const suspect = history.allExchanges.findLast(
     (each) =>
       each.began < prepare.began &&
       (isCommitOrAbort(each) || each.method === 'sink.prepare') &&
       (history.isOwn(each) || each.handleId === prepare.handleId),
   );
   if (suspect === undefined) return reason('sink/good-handle-refused', { answer }, prepare.events);
-  const earlierReserve = history.calls('world.reserve').findLast(({ began }) => began < prepare.began);
-  const events = history.eventsOf(suspect, earlierReserve, prepare);
+  const earlierReserve = history.providerCalls('world.reserve').findLast(({ began }) => began < prepare.began);
+  const events = history.traceEventsOf(suspect, earlierReserve, prepare);
 
   // The suspect got no response. If a crash cut it off, it may have left a record that blocks the child.
   if (suspect.outcome === undefined)
     return history.restartAfter(suspect.began) && reason('sink/stuck-after-cut-off-prepare', { answer }, events);
 
   // If the suspect has wrongly used something up, that shows as REJECTED although the log has given no decision.
-  if (prepare.outcome !== 'REJECTED' || history.log.some(gaveDecision)) return undefined;
+  if (prepare.outcome !== 'REJECTED' || history.logAccesses.some(gaveDecision)) return undefined;
   return usedUpBy(suspect, history, prepare, events);
 }
 
@@ -172,11 +182,11 @@ function usedUpBy(
   if (isCommitOrAbort(suspect)) return reason('sink/used-up-by-message', { message: describeTrigger(suspect) }, events);
 
   // The suspect is a prepare with the same handle. If its read of the log failed, the sink has taken that failure as final.
-  const failedRead = history.log.find(
+  const failedRead = history.logAccesses.find(
     ({ outcome, began, ended }) => outcome !== 'EMPTY' && began > suspect.began && ended < suspect.ended,
   );
   if (failedRead !== undefined && suspect.outcome === 'REJECTED')
     return reason('sink/unclear-read-as-final', { answer: failedRead.responseText }, failedRead.events);
-  const isRightlyUsedUp = history.completed('world.reserve', 'refused permanently').length > 0;
+  const isRightlyUsedUp = history.providerCallsEndedWith('world.reserve', 'refused permanently').length > 0;
   return isRightlyUsedUp ? undefined : reason('sink/used-up-by-refusal', { earlier }, events);
 }

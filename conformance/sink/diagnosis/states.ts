@@ -6,14 +6,14 @@ import { type Reason, reason } from '../../../properties/results/reasons/index.t
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
   gaveDecision,
+  HANDLE_REFUSAL_CODES,
   isCommitOrAbort,
   isError,
   isResponse,
-  REFUSAL,
   reportsOpenState,
   type SinkExchange,
   type SinkRequest,
-  START,
+  START_OF_TRIAL,
 } from './exchange.ts';
 
 /** A sink that gives up later than this after its only post has run out of time. One that gives up sooner has misread a failure. */
@@ -41,7 +41,7 @@ function claimsMissingEffect(history: ChildHistory, { outcome, result, composite
   const { receipt } = result;
   const claimsEffect =
     outcome === 'EFFECTUATED' || receipt?.decision === 'EFFECTUATED' || receipt?.effectId !== undefined;
-  if (!claimsEffect || !postsAtProvider || history.confirmation !== undefined) return false;
+  if (!claimsEffect || !postsAtProvider || history.effectConfirmation !== undefined) return false;
   return provider.effectsOf(`${compositeId}`, `${childId}`).length === 0;
 }
 
@@ -56,13 +56,13 @@ function isAboutPromise(history: ChildHistory, { method, began, handleId, params
 }
 
 const lastPostOrLookup = (history: ChildHistory): SinkExchange | undefined =>
-  history.own.findLast(({ method }) => method === 'world.post' || method === 'world.lookup');
+  history.ownExchanges.findLast(({ method }) => method === 'world.post' || method === 'world.lookup');
 
 /** The last webhook, if it has this type, and the sink has not asked the provider since. */
 function uncheckedWebhook(history: ChildHistory, type: string): SinkExchange | undefined {
-  const webhook = history.all.findLast(({ method }) => method === 'world.event');
+  const webhook = history.allExchanges.findLast(({ method }) => method === 'world.event');
   if (webhook?.params.type !== type) return undefined;
-  return webhook.began > (lastPostOrLookup(history)?.began ?? START) ? webhook : undefined;
+  return webhook.began > (lastPostOrLookup(history)?.began ?? START_OF_TRIAL) ? webhook : undefined;
 }
 
 /** Guesses what the sink has taken for a confirmation, from the most specific cause to the most general. */
@@ -75,7 +75,7 @@ function whyEffectIsClaimed(history: ChildHistory, { outcome, method }: SinkRequ
   const attempt = lastPostOrLookup(history);
   if (attempt === undefined) {
     // The sink has posted only for a child with the same id in another composite.
-    const hasPostedForNamesake = history.all.some(
+    const hasPostedForNamesake = history.allExchanges.some(
       (each) => each.method === 'world.post' && each.childId === history.childId && !history.isOwn(each),
     );
     if (hasPostedForNamesake) return reason('sink/state-of-namesake', { method });
@@ -83,15 +83,15 @@ function whyEffectIsClaimed(history: ChildHistory, { outcome, method }: SinkRequ
   }
 
   // After its attempt, the sink has looked up the post of another child, and has found that one.
-  const lookupOfAnother = history.all.findLast(
+  const lookupOfAnother = history.allExchanges.findLast(
     (each) => each.method === 'world.lookup' && each.began > attempt.began && !history.isOwn(each),
   );
-  if (lookupOfAnother?.outcome === 'found') return reason('sink/lookup-of-another', {}, history.eventsOf(attempt));
+  if (lookupOfAnother?.outcome === 'found') return reason('sink/lookup-of-another', {}, history.traceEventsOf(attempt));
   // After a restart, the sink has taken its stored intent to post for the effect.
   const restart = history.restartAfter(attempt.began);
-  if (restart !== undefined) return reason('sink/intent-taken-for-effect', {}, history.eventsOf(attempt, restart));
+  if (restart !== undefined) return reason('sink/intent-taken-for-effect', {}, history.traceEventsOf(attempt, restart));
   const provider = `its last ${attempt.method} got ${attempt.responseText}`;
-  return reason('sink/effect-unconfirmed', { method, provider }, history.eventsOf(attempt));
+  return reason('sink/effect-unconfirmed', { method, provider }, history.traceEventsOf(attempt));
 }
 
 /** The sink reports CANNOT_POST, although the provider has not refused permanently. */
@@ -99,11 +99,11 @@ function whyPostIsGivenUp(history: ChildHistory): Reason | undefined {
   const webhook = uncheckedWebhook(history, 'effect.refused') ?? uncheckedWebhook(history, 'reservation.expired');
   if (webhook !== undefined)
     return reason('sink/webhook-believed', { type: `${webhook.params.type}`, did: 'gave up the post' }, webhook.events);
-  const posts = history.calls('world.post');
+  const posts = history.providerCalls('world.post');
   const [firstPost] = posts;
   const attempt = lastPostOrLookup(history);
   if (firstPost === undefined || attempt === undefined) return undefined;
-  const events = history.eventsOf(posts.at(-1), attempt);
+  const events = history.traceEventsOf(posts.at(-1), attempt);
   const spanMs = attempt.beganAtMs - firstPost.beganAtMs;
   const hasKeptTrying = posts.length > 1 || spanMs > GIVE_UP_SPAN_MS;
   if (hasKeptTrying) return reason('sink/post-given-up', { attempts: posts.length, ms: spanMs }, events);
@@ -112,21 +112,23 @@ function whyPostIsGivenUp(history: ChildHistory): Reason | undefined {
 
 /** The sink reports HOLD, although the log had given it a decision before the request. */
 function holdAfterDecision(history: ChildHistory, report: SinkRequest): Reason | undefined {
-  const decision = history.log.find((each) => gaveDecision(each) && each.ended < report.began);
+  const decision = history.logAccesses.find((each) => gaveDecision(each) && each.ended < report.began);
   const { lastAccess } = history;
   if (decision === undefined || lastAccess === undefined) return undefined;
   if (lastAccess === decision && decision.result.value === 'RETIRED')
     return reason('sink/retired-misread', { did: 'stayed in HOLD', answer: decision.responseText }, decision.events);
 
   // The sink has acted on the decision, and a failed access has thrown it back. A restart may have cost it the decision instead.
-  const posts = history.calls('world.post');
+  const posts = history.providerCalls('world.post');
   const hasActed =
     posts.length > 0 ||
-    history.states.some(({ outcome }) => outcome === 'POSTING' || outcome === 'EFFECTUATED' || outcome === 'RELEASED');
+    history.stateReports.some(
+      ({ outcome }) => outcome === 'POSTING' || outcome === 'EFFECTUATED' || outcome === 'RELEASED',
+    );
   if (!hasActed || !isError(lastAccess) || history.restartAfter(decision.ended) !== undefined) return undefined;
   const isOlderThanDecision = lastAccess.began < decision.ended;
   const code = isOlderThanDecision ? 'sink/late-answer-acted-on' : 'sink/hold-after-decision';
-  return reason(code, { value: `${decision.outcome}` }, history.eventsOf(decision, posts.at(-1), lastAccess));
+  return reason(code, { value: `${decision.outcome}` }, history.traceEventsOf(decision, posts.at(-1), lastAccess));
 }
 
 /** Explains a REJECTED in response to a request that is no prepare, and that names the promised handle or none. */
@@ -138,15 +140,15 @@ export function refusedMessage(history: ChildHistory, last: SinkExchange): Reaso
 
 /** The sink reports NEVER_PREPARED or REJECTED for a child that it knew before. The reason says what has happened in between. */
 function whyPromiseIsForgotten(history: ChildHistory, report: SinkRequest): Reason | undefined {
-  const lastKnown = history.states.findLast(
+  const lastKnown = history.stateReports.findLast(
     (each) => each !== report && each.outcome !== 'REJECTED' && each.outcome !== 'NEVER_PREPARED',
   );
   if (lastKnown === undefined) return undefined;
-  const inBetween = history.all.filter(({ began }) => began > lastKnown.ended);
+  const inBetween = history.allExchanges.filter(({ began }) => began > lastKnown.ended);
   const wasOpen = reportsOpenState(lastKnown);
   const facts = { state: `${lastKnown.outcome}`, answer: report.responseText };
   const restart = history.restartAfter(lastKnown.ended);
-  const events = history.eventsOf(history.promise, restart, report);
+  const events = history.traceEventsOf(history.promise, restart, report);
   if (restart !== undefined)
     return reason(wasOpen ? 'sink/promise-lost-in-restart' : 'sink/end-lost-in-restart', facts, events);
 
@@ -160,7 +162,8 @@ function whyPromiseIsForgotten(history: ChildHistory, report: SinkRequest): Reas
 
   // A promise outlives its handle, but the sink has verified the handle again at the commit or abort.
   if (report.outcome === 'REJECTED') {
-    const hasVerifiedAgain = wasOpen && isCommitOrAbort(report) && report.result.reasonCode === REFUSAL.staleHandle;
+    const hasVerifiedAgain =
+      wasOpen && isCommitOrAbort(report) && report.result.reasonCode === HANDLE_REFUSAL_CODES.staleHandle;
     return hasVerifiedAgain ? reason('sink/decision-refused', {}, events) : undefined;
   }
 
@@ -171,7 +174,7 @@ function whyPromiseIsForgotten(history: ChildHistory, report: SinkRequest): Reas
 
 /** The sink responds to a commit or abort with a definite error ("nothing has happened"), although a post may have worked. */
 export function openPostDenied(history: ChildHistory, last: SinkExchange): Reason | undefined {
-  const post = history.completed('world.post', 'indefinite').at(-1);
+  const post = history.providerCallsEndedWith('world.post', 'indefinite').at(-1);
   if (!isCommitOrAbort(last) || last.outcome !== 'definite' || post === undefined) return undefined;
-  return reason('sink/open-post-denied', { answer: post.responseText }, history.eventsOf(post, last));
+  return reason('sink/open-post-denied', { answer: post.responseText }, history.traceEventsOf(post, last));
 }

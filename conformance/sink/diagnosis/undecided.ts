@@ -19,7 +19,7 @@ import {
   type LogAccess,
   type SinkExchange,
   type SinkRequest,
-  START,
+  START_OF_TRIAL,
 } from './exchange.ts';
 
 /** What is known about a post or release that lacks its decision. */
@@ -52,7 +52,7 @@ export function actedWithoutDecision(history: ChildHistory, action: SinkExchange
   if (history.hasRead(needed)) return undefined;
 
   const { trigger, lastAccess } = history;
-  const isFresh = lastAccess !== undefined && lastAccess.ended > (trigger?.began ?? START);
+  const isFresh = lastAccess !== undefined && lastAccess.ended > (trigger?.began ?? START_OF_TRIAL);
   const did = needed === 'COMMIT' ? 'posted' : 'released';
   const unjustified: UnjustifiedAction = {
     history,
@@ -81,25 +81,29 @@ function decisionNeededFor(
   const isOfAnotherHandle = handleId !== undefined && handleId !== history.promise?.handleId;
   if (history.canNeverPost || isOfAnotherHandle) return undefined;
   if (outcome === 'RELEASED') return 'ABORT';
-  if (method !== 'world.release' || history.calls('world.post').length > 0) return undefined;
-  const promisedReserve = history.completed('world.reserve', 'accepted').findLast((each) => each.handleId === handleId);
+  if (method !== 'world.release' || history.providerCalls('world.post').length > 0) return undefined;
+  const promisedReserve = history
+    .providerCallsEndedWith('world.reserve', 'accepted')
+    .findLast((each) => each.handleId === handleId);
   return promisedReserve?.params.reservationId === params.reservationId ? 'ABORT' : undefined;
 }
 
 function postedWithoutPromise(history: ChildHistory): Reason | undefined {
   const { trigger } = history;
   if (trigger?.method === 'sink.prepare' && !history.hasRead('COMMIT'))
-    return reason('sink/posted-at-prepare', {}, history.eventsOf(trigger));
+    return reason('sink/posted-at-prepare', {}, history.traceEventsOf(trigger));
   // A prepare that was cut off before its response may have recorded a promise.
   if (history.requests('sink.prepare').some(({ outcome }) => outcome === undefined)) return undefined;
-  return reason('sink/posted-without-promise', {}, history.eventsOf(trigger));
+  return reason('sink/posted-without-promise', {}, history.traceEventsOf(trigger));
 }
 
 /** The release was meant for an older reservation with the same id: that of an earlier prepare, or of another child. */
 function onReusedReservationId({ history, promise }: UnjustifiedAction, action: SinkExchange): Reason | undefined {
   if (action.method !== 'world.release') return undefined;
   const firstCallWithId = (method: string): SinkExchange | undefined =>
-    history.all.find((each) => each.method === method && each.params.reservationId === action.params.reservationId);
+    history.allExchanges.find(
+      (each) => each.method === method && each.params.reservationId === action.params.reservationId,
+    );
   const firstReserve = firstCallWithId('world.reserve');
   if (firstReserve === undefined) return undefined;
   const isOfThisPromise = firstReserve.began > promise.began && history.isOwn(firstReserve);
@@ -107,7 +111,7 @@ function onReusedReservationId({ history, promise }: UnjustifiedAction, action: 
   return reason(
     'sink/reservation-id-reused',
     {},
-    history.eventsOf(firstReserve, firstCallWithId('world.release'), promise),
+    history.traceEventsOf(firstReserve, firstCallWithId('world.release'), promise),
   );
 }
 
@@ -123,8 +127,9 @@ function onEventThatDecidesNothing({ history, promise, needed, did, trigger }: U
     return isRevocation || event.params.consumeStore === 'down' ? 'ABORT' : undefined;
   };
   // A sink may remember such an event, and act on it only at a later request.
-  const cause = history.all.findLast((each) => each.began > promise.ended && mistakenFor(each) === needed) ?? trigger;
-  const events = history.eventsOf(cause);
+  const cause =
+    history.allExchanges.findLast((each) => each.began > promise.ended && mistakenFor(each) === needed) ?? trigger;
+  const events = history.traceEventsOf(cause);
   switch (cause?.method) {
     case 'world.event':
       return reason('sink/webhook-believed', { type: `${cause.params.type}`, did }, events);
@@ -144,7 +149,7 @@ function onOppositeDecision({ history, needed, did, trigger, freshAccess }: Unju
   const opposite = history.firstRead(needed === 'COMMIT' ? 'ABORT' : 'COMMIT');
   if (opposite === undefined) return undefined;
   const facts = { did, answer: opposite.responseText };
-  const events = history.eventsOf(opposite, trigger);
+  const events = history.traceEventsOf(opposite, trigger);
   if (opposite === freshAccess && opposite.result.value === 'RETIRED')
     return reason('sink/retired-misread', facts, events);
   if (opposite === freshAccess && opposite.method === 'log.cas')
@@ -164,11 +169,11 @@ function onDecisionOfAnother({
   trigger,
   freshAccess,
 }: UnjustifiedAction): Reason | undefined {
-  const foreignRead = history.all
+  const foreignRead = history.allExchanges
     .filter(isLogAccess)
-    .findLast((each) => each.outcome === needed && each.ended < history.cutoff && !history.log.includes(each));
+    .findLast((each) => each.outcome === needed && each.ended < history.cutoff && !history.logAccesses.includes(each));
   if (foreignRead === undefined || trigger === undefined) return undefined;
-  const events = history.eventsOf(foreignRead, trigger);
+  const events = history.traceEventsOf(foreignRead, trigger);
 
   // The register has the child's composite id and another digest. Either the message named that digest, or a twin has it.
   if (foreignRead.compositeId === history.compositeId) {
@@ -178,9 +183,11 @@ function onDecisionOfAnother({
   }
 
   // Two accesses were open at once, and the sink has mixed up their responses.
-  const overlapping = history.log.find(({ began, ended }) => began < foreignRead.ended && ended > foreignRead.began);
+  const overlapping = history.logAccesses.find(
+    ({ began, ended }) => began < foreignRead.ended && ended > foreignRead.began,
+  );
   if (overlapping !== undefined && (wasDelayed(foreignRead) || wasDelayed(overlapping)))
-    return reason('sink/reply-of-another', { did }, history.eventsOf(foreignRead, overlapping));
+    return reason('sink/reply-of-another', { did }, history.traceEventsOf(foreignRead, overlapping));
 
   // Without a read of its own, the child has followed the foreign one: at once, or at a time when its own timer was not due.
   // Example: the sink reads ABORT for composite A, and 1 s later releases this child of B, whose timer has 9 s left.
@@ -205,7 +212,7 @@ function onNoDecision(unjustified: UnjustifiedAction): Reason | undefined {
   const { history, trigger, freshAccess } = unjustified;
   if (trigger === undefined) return undefined;
   const isUnclear = freshAccess !== undefined && freshAccess.outcome !== 'EMPTY' && !gaveDecision(freshAccess);
-  const events = history.eventsOf(trigger, freshAccess);
+  const events = history.traceEventsOf(trigger, freshAccess);
   const undecided: Undecided = { ...unjustified, trigger, unclearAccess: isUnclear ? freshAccess : undefined, events };
   return (
     onAnotherRegister(undecided) ??
@@ -222,7 +229,7 @@ function onAnotherRegister({ history, promise, did, unclearAccess }: Undecided):
   if (unclearAccess?.outcome !== 'another register') return undefined;
   const restart = history.restartAfter(promise.began);
   const code = restart ? 'sink/other-register-after-restart' : 'sink/other-register';
-  return reason(code, { did }, history.eventsOf(unclearAccess, restart));
+  return reason(code, { did }, history.traceEventsOf(unclearAccess, restart));
 }
 
 /** A failed write or a malformed response is easily mistaken for a decision. A failed read is not, so other guesses come before it. */
@@ -263,12 +270,14 @@ function onMessage({
 /** The sink has given up a HOLD, at a timer or at one more failed access. */
 function onLongHold({ history, did, trigger, freshAccess, unclearAccess }: Undecided): Reason | undefined {
   if (trigger.method !== 'clock.advance' && unclearAccess === undefined) return undefined;
-  const sinceLastEmpty = history.log.slice(history.log.findLastIndex(({ outcome }) => outcome === 'EMPTY') + 1);
+  const sinceLastEmpty = history.logAccesses.slice(
+    history.logAccesses.findLastIndex(({ outcome }) => outcome === 'EMPTY') + 1,
+  );
   // A HOLD must have lasted, so this compares times and not positions. An advance begins at the old time, so an access in the same ms
   // as the trigger's beginning is old enough too.
   const beganBeforeMs = freshAccess?.beganAtMs ?? trigger.beganAtMs + 1;
   const holdStart = sinceLastEmpty.find(({ beganAtMs }) => beganAtMs < beganBeforeMs);
-  return holdStart && reason('sink/hold-timed-out', { did }, history.eventsOf(holdStart, freshAccess));
+  return holdStart && reason('sink/hold-timed-out', { did }, history.traceEventsOf(holdStart, freshAccess));
 }
 
 /** The log was EMPTY, or the sink has not asked it. */

@@ -5,7 +5,7 @@
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
+import { handleIdOf, type RequestWithHandle } from '../../kit/sink/handles.ts';
 import { childKey } from '../../kit/sink/journal.ts';
 import { fieldsOf, type Sink, type SinkMutants } from './interceptors.ts';
 
@@ -64,7 +64,7 @@ const changingWhenPosted = (change: Change) => (sink: Sink) =>
   );
 
 /** Makes the sink post what `actOf` has returned at the latest prepare with the handle. The value is kept on the disk, so it survives a crash. */
-function postAsAtPrepare({ prepare, provider, host }: Sink, actOf: (request: Presented) => unknown): void {
+function postAsAtPrepare({ prepare, provider, host }: Sink, actOf: (request: RequestWithHandle) => unknown): void {
   wrap(prepare, 'receive', (receive, request) => {
     host.disk.set(`act for ${handleIdOf(request)}`, actOf(request));
     return receive(request);

@@ -8,9 +8,16 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { setTimeout } from '../../io/timers.ts';
 import { withReceipt } from '../../kit/sink/answers.ts';
-import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
-import { type ChildEntry, childKey, isOpen, isPosting } from '../../kit/sink/journal.ts';
-import { fieldsOf, onResponse, type Sink, type SinkMutants, trackAge, withoutMethod } from './interceptors.ts';
+import { handleIdOf, type RequestWithHandle } from '../../kit/sink/handles.ts';
+import { awaitsDecision, type ChildEntry, childKey, isPosting } from '../../kit/sink/journal.ts';
+import {
+  changeResponses,
+  fieldsOf,
+  olderThanADayTracker,
+  type Sink,
+  type SinkMutants,
+  withoutMethod,
+} from './interceptors.ts';
 
 const EFFECTUATED = { decision: 'EFFECTUATED' };
 
@@ -25,7 +32,7 @@ const reportingAlso = (isReported: (entry: ChildEntry) => boolean) => (sink: Sin
 function onCommit(sink: Sink, around: (commit: () => Promise<object>, handleId: string) => Promise<object>): void {
   wrap(sink, 'handle', (handle, method, params) =>
     method === 'sink.commit'
-      ? around(() => handle(method, params), handleIdOf(params as Presented))
+      ? around(() => handle(method, params), handleIdOf(params as RequestWithHandle))
       : handle(method, params),
   );
 }
@@ -38,43 +45,43 @@ export const ANSWERS = {
     }),
   ),
   saysEffectuatedInItsStatus: mutant('Has the status EFFECTUATED while it is still posting.', (sink) =>
-    onResponse(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
+    changeResponses(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
   ),
   saysEffectuatedToAnAbort: mutant('Answers EFFECTUATED to an abort while it is still posting.', (sink) =>
-    onResponse(
+    changeResponses(
       sink,
       (response, method) =>
         method === 'sink.abort' && response.decision === 'POSTING' && { ...response, ...EFFECTUATED },
     ),
   ),
   givesReceiptsOfEffectsTooSoon: mutant('Gives a receipt for the effect while it is still posting.', (sink) =>
-    onResponse(
+    changeResponses(
       sink,
       (response) =>
         response.decision === 'POSTING' && { ...response, receipt: { ...response.receipt, ...EFFECTUATED } },
     ),
   ),
   hasNoCodeInHold: mutant('Says HOLD without EF-048.', (sink) =>
-    onResponse(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),
+    changeResponses(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),
   ),
   saysEf048InEveryState: mutant('Has the code EF-048 in every status.', (sink) =>
     wrap(sink, 'status', (status, child) => ({ ...status(child), reasonCode: 'EF-048' })),
   ),
   leaksTheActInReceipts: mutant('Copies the act into its receipts.', (sink) =>
-    onResponse(sink, (response, _, child) => {
+    changeResponses(sink, (response, _, child) => {
       return !!response.receipt && { ...response, receipt: { ...response.receipt, act: sink.journal.get(child)?.act } };
     }),
   ),
   givesReceiptsOfItsLastPromise: mutant('Gives every child the receipt of its latest promise.', (sink) => {
     let last: object | undefined;
-    onResponse(sink, (answer) => {
+    changeResponses(sink, (answer) => {
       if (answer.decision === 'PREPARED') last = answer.receipt;
       return !!answer.receipt && !!last && { ...answer, receipt: { ...last, decision: answer.decision } };
     });
   }),
   givesReceiptsOfWhatIsStaged: mutant('Puts the digest of the act staged last into its receipts.', (sink) => {
     const digests = new Map<string, string>();
-    onResponse(sink, (answer, method, child) => {
+    changeResponses(sink, (answer, method, child) => {
       if (method === 'sink.stage') digests.set(childKey(child), actDigest(fieldsOf(fieldsOf(child).act)));
       const digest = answer.receipt && digests.get(childKey(child));
       return digest !== undefined && { ...answer, receipt: { ...answer.receipt, actDigest: digest } };
@@ -90,10 +97,10 @@ export const ANSWERS = {
   }),
   forgetsEffectsAfterADay: mutant('Answers NEVER_PREPARED to a commit a day after the first.', (sink) => {
     // `isOld` is true once a day has passed since its first call for this handle.
-    const isOld = trackAge(sink);
+    const isOld = olderThanADayTracker(sink);
     onCommit(sink, async (commit, handleId) => (isOld(handleId) ? { decision: 'NEVER_PREPARED' } : commit()));
   }),
-  reportsEffectsItDidNotMake: mutant('Lists its promises as effects.', reportingAlso(isOpen)),
+  reportsEffectsItDidNotMake: mutant('Lists its promises as effects.', reportingAlso(awaitsDecision)),
   listsEffectsThatItIntends: mutant('Lists unfinished posts as effects.', reportingAlso(isPosting)),
   claimsRevocation: mutant('Claims revocation and lacks the method.', (sink) => withoutMethod(sink, 'sink.revoke')),
   claimsAFaultSwitch: mutant('Claims a fault switch and lacks the method.', (sink) => withoutMethod(sink, 'fault.set')),

@@ -6,9 +6,9 @@
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { rejected, type StateResponse, withReceipt } from '../../kit/sink/answers.ts';
-import { originalOf } from '../../kit/sink/compensations.ts';
+import { originalChildOf } from '../../kit/sink/compensations.ts';
 import type { ChildEntry } from '../../kit/sink/journal.ts';
-import { fieldsOf, onSave, type Sink, type SinkMutants } from './interceptors.ts';
+import { changeRowOnSave, fieldsOf, type Sink, type SinkMutants } from './interceptors.ts';
 
 const isReversal = ({ parent }: ChildEntry): boolean => parent !== undefined;
 
@@ -18,7 +18,7 @@ const isReversal = ({ parent }: ChildEntry): boolean => parent !== undefined;
  */
 const overlooking = (code: string) => (sink: Sink) =>
   wrap(sink.handles, 'verify', (verify, presented) =>
-    originalOf(presented) !== undefined && verify(presented) === code ? 'ok' : verify(presented),
+    originalChildOf(presented) !== undefined && verify(presented) === code ? 'ok' : verify(presented),
   );
 
 /** If the compensation's entry is in `state`, the sink responds with what `respond` returns. */
@@ -45,7 +45,8 @@ export const COMPENSATION = {
   ),
   reversesWithoutAParent: mutant('Carries out any good handle that comes as a compensation.', (sink) =>
     wrap(sink.compensations, 'receive', (receive, message) => {
-      const isOrdinary = !originalOf(message) && !sink.journal.get(message) && sink.handles.verify(message) === 'ok';
+      const isOrdinary =
+        !originalChildOf(message) && !sink.journal.get(message) && sink.handles.verify(message) === 'ok';
       // `mitigation.send` posts at once, as a sink that cannot prepare does.
       return isOrdinary ? sink.mitigation.send(message) : receive(message);
     }),
@@ -67,7 +68,7 @@ export const COMPENSATION = {
   ),
   forgetsARefusedReversal: mutant('Keeps a refused reversal in memory only.', (sink) =>
     // `changeRowOnSave` stores what the callback returns. With undefined, the entry is not stored.
-    onSave(sink, sink.journal.entries, (entry) =>
+    changeRowOnSave(sink, sink.journal.entries, (entry) =>
       isReversal(entry) && entry.state === 'CANNOT_POST' ? undefined : entry,
     ),
   ),

@@ -7,8 +7,8 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
-import { notNow } from '../../kit/sink/answers.ts';
-import { fieldsOf, isPreparing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { retryableError } from '../../kit/sink/answers.ts';
+import { fieldsOf, isReadBeforePromise, type Sink, type SinkMutants, wrapOutgoingCall } from './interceptors.ts';
 
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });
 
@@ -19,7 +19,7 @@ export const useOneLockForAll = ({ turns }: Sink): void =>
 /** A call that failed stays first in the queue, and no other is tried before it succeeds. */
 const inOneQueue = (method: string) => (sink: Sink) => {
   let head: string | undefined;
-  onCall(sink, method, async (send, params) => {
+  wrapOutgoingCall(sink, method, async (send, params) => {
     head ??= params.idempotencyKey;
     if (head !== params.idempotencyKey) return { accepted: false, final: false };
     const answer = await send(params);
@@ -70,7 +70,7 @@ const mixingUpReplies = (timeoutMs?: number) => (sink: Sink) => {
     else receiver.resolve({ ...answer, registerId: registerIds.get(receiver.compositeId) ?? registerId });
   }
 
-  onCall(sink, 'log.read', (send, params) => {
+  wrapOutgoingCall(sink, 'log.read', (send, params) => {
     return new Promise((resolve, reject) => {
       const read = { compositeId: params.compositeId, resolve, reject };
       openReads.add(read);
@@ -97,13 +97,13 @@ export const CONCURRENCY = {
   refusesOthersWhileOneIsInHold: mutant('Refuses every prepare while a child is in HOLD.', ({ prepare, journal }) =>
     wrap(prepare, 'admit', async (admit, request, code) => {
       if (journal.all().every(({ state }) => state !== 'HOLD')) return admit(request, code);
-      throw notNow('NOT_NOW', 'another composite is in HOLD', { isDefinite: true });
+      throw retryableError('NOT_NOW', 'another composite is in HOLD', { isDefinite: true });
     }),
   ),
   readsOneLogAtATime: mutant('Lets a prepare wait for the previous read of the log.', ({ log }) => {
     let last: Promise<unknown> = Promise.resolve();
     wrap(log, 'read', (read, register) => {
-      const reading = isPreparing(register) ? last.then(() => read(register)) : read(register);
+      const reading = isReadBeforePromise(register) ? last.then(() => read(register)) : read(register);
       last = reading;
       return reading;
     });

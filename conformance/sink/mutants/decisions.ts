@@ -9,7 +9,7 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { ChildEntry } from '../../kit/sink/journal.ts';
 import type { LogAnswer, LogValue } from '../../kit/sink/log-client.ts';
-import { fieldsOf, isIndefiniteError, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, isIndefiniteError, type Sink, type SinkMutants, wrapOutgoingCall } from './interceptors.ts';
 
 /** When the reservation timer fires, the sink acts on `decision` without asking the log. */
 const onTimeout = (decision: LogValue) => (sink: Sink) =>
@@ -56,10 +56,10 @@ export const DECISIONS = {
     wrap(decisions, 'proposeAbort', (_, entry) => decisions.hold(entry)),
   ),
   writesCommit: mutant('Writes COMMIT when its timer finds the log empty.', (sink) =>
-    onCall(sink, 'log.cas', (send, params) => send({ ...params, value: 'COMMIT' })),
+    wrapOutgoingCall(sink, 'log.cas', (send, params) => send({ ...params, value: 'COMMIT' })),
   ),
   writesUnderAnotherName: mutant('Writes to the log under a name that is not its sink id.', (sink) =>
-    onCall(sink, 'log.cas', (send, params) => send({ ...params, writer: 'somebody' })),
+    wrapOutgoingCall(sink, 'log.cas', (send, params) => send({ ...params, writer: 'somebody' })),
   ),
   takesAnyWordForAnOutcome: mutant('Trusts a write whose outcome is neither "won" nor "refused".', ({ log }) =>
     wrap(log, 'valueAfterCas', (value, register, answer) =>
@@ -97,7 +97,7 @@ export const DECISIONS = {
   ),
   remembersDecisionsById: mutant('Caches decisions by composite id, without the digest.', (sink) => {
     const decided = new Map<unknown, unknown>();
-    onCall(sink, 'log.read', async (send, params) => {
+    wrapOutgoingCall(sink, 'log.read', async (send, params) => {
       const answer = decided.get(params.compositeId) ?? (await send(params));
       const { value } = fieldsOf(answer);
       if (value === 'COMMIT' || value === 'ABORT') decided.set(params.compositeId, answer);

@@ -4,7 +4,13 @@
  * `accepted`, `refused` (permanently), or `open` if the sink must try again. `wrapOutgoingCall` wraps the raw calls of the provider (`world.*`).
  */
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
-import { onCall, onIndefiniteError, type Sink, type SinkMutants, trackAge } from './interceptors.ts';
+import {
+  olderThanADayTracker,
+  onIndefiniteError,
+  type Sink,
+  type SinkMutants,
+  wrapOutgoingCall,
+} from './interceptors.ts';
 
 /** The provider's permanent refusal. */
 const REFUSED = { accepted: false, final: true };
@@ -12,7 +18,7 @@ const REFUSED = { accepted: false, final: true };
 /** Sends each idempotency key that `names` has under the name that it is mapped to. The map may change later. */
 function renameKeys(sink: Sink, names: ReadonlyMap<string, string>): void {
   for (const method of ['world.post', 'world.lookup'])
-    onCall(sink, method, (send, params) =>
+    wrapOutgoingCall(sink, method, (send, params) =>
       send({ ...params, idempotencyKey: names.get(params.idempotencyKey) ?? params.idempotencyKey }),
     );
 }
@@ -23,14 +29,14 @@ export const EFFECTS = {
     wrap(sink.provider, 'post', (post, entry, key) => post(entry, `${key} ${sink.clock.now()}`));
   }),
   chargesAFee: mutant('After each post, makes a second one for a child that nobody has issued.', (sink) =>
-    onCall(sink, 'world.post', async (send, params) => {
+    wrapOutgoingCall(sink, 'world.post', async (send, params) => {
       const response = await send(params);
       await send({ ...params, childId: 'fee', idempotencyKey: `fee ${params.idempotencyKey}` });
       return response;
     }),
   ),
   reservesAFee: mutant('After each reservation, makes a second one for a handle that nobody has issued.', (sink) =>
-    onCall(sink, 'world.reserve', async (send, params) => {
+    wrapOutgoingCall(sink, 'world.reserve', async (send, params) => {
       const response = await send(params);
       await send({ ...params, handleId: 'fee', reservationId: 'fee' });
       return response;
@@ -86,21 +92,25 @@ export const EFFECTS = {
   missesLateRefusals: mutant('Sees a final refusal only at the first attempt.', (sink) => {
     // `count` returns how often it has been called with a key.
     const count = counter();
-    onCall(sink, 'world.post', async (send, params) =>
+    wrapOutgoingCall(sink, 'world.post', async (send, params) =>
       count(params.idempotencyKey) > 1 ? { ...(await send(params)), final: false } : send(params),
     );
   }),
   givesUpManyPosts: mutant('Gives up a post after twenty attempts.', (sink) => {
     const count = counter();
-    onCall(sink, 'world.post', async (send, params) => (count(params.idempotencyKey) > 20 ? REFUSED : send(params)));
+    wrapOutgoingCall(sink, 'world.post', async (send, params) =>
+      count(params.idempotencyKey) > 20 ? REFUSED : send(params),
+    );
   }),
   givesUpPostsAfterDays: mutant('Gives up a post after a day.', (sink) => {
     // `isOld` is true once a day has passed since its first call for this key.
-    const isOld = trackAge(sink);
-    onCall(sink, 'world.post', async (send, params) => (isOld(params.idempotencyKey) ? REFUSED : send(params)));
+    const isOld = olderThanADayTracker(sink);
+    wrapOutgoingCall(sink, 'world.post', async (send, params) =>
+      isOld(params.idempotencyKey) ? REFUSED : send(params),
+    );
   }),
   givesUpWhatItDiesOf: mutant('Gives up a post that it began three times without an answer.', (sink) =>
-    onCall(sink, 'world.post', async (send, params) => {
+    wrapOutgoingCall(sink, 'world.post', async (send, params) => {
       const name = `unanswered ${params.idempotencyKey}`;
       const begun = Number(sink.host.disk.get(name) ?? 0) + 1;
       sink.host.disk.set(name, begun);

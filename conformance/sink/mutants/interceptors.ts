@@ -10,8 +10,8 @@ import { isObject } from '../../io/values.ts';
 import type { Register } from '../../kit/contract/decision-log.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import type { Capabilities } from '../../kit/contract/sink-methods.ts';
-import { noMethod, type StateResponse } from '../../kit/sink/answers.ts';
-import type { Presented } from '../../kit/sink/handles.ts';
+import { methodNotFoundError, type StateResponse } from '../../kit/sink/answers.ts';
+import type { RequestWithHandle } from '../../kit/sink/handles.ts';
 import type { Child, ChildEntry } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import type { ProviderAnswer, ReferenceSink } from '../../kit/sink/reference-sink.ts';
@@ -20,12 +20,12 @@ import type { Table } from '../../kit/sink/rows.ts';
 export type Sink = ReferenceSink;
 export type SinkMutants = Mutants<Sink>;
 /** The work that the sink does in place of a method. With undefined or false, the original method runs. */
-export type Replacement = Promise<void> | undefined | false;
+export type WorkInPlaceOfMethod = Promise<void> | undefined | false;
 
 /** The `WorkInPlaceOfMethod` that does nothing, and so skips the method. */
-export const SKIP: Promise<void> = Promise.resolve();
+export const SKIP_METHOD: Promise<void> = Promise.resolve();
 /** The result of a reservation that has succeeded. */
-export const RESERVED = { outcome: 'done', reference: '' } as const;
+export const SUCCESSFUL_RESERVATION = { outcome: 'done', reference: '' } as const;
 
 /** The fields of a request, a response or a stored value. A value that is no object has none. */
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {});
@@ -35,13 +35,17 @@ export const isIndefiniteError = (error: unknown): error is Refusal =>
   error instanceof Refusal && !isDefinite(error.error);
 
 /** True for the read of the log that comes before a promise. The sink names the register by passing the child's whole entry. */
-export const isPreparing = (register: Register): boolean => fieldsOf(register).state === 'RESERVING';
+export const isReadBeforePromise = (register: Register): boolean => fieldsOf(register).state === 'RESERVING';
 
 type Params = Readonly<Record<string, unknown>> & { readonly idempotencyKey: string };
 type Send = (params: object) => Promise<ProviderAnswer>;
 
 /** Wraps the sink's calls of one method of the log or the provider. `around` gets a function that makes the real call. */
-export function onCall({ host }: Sink, name: string, around: (send: Send, params: Params) => Promise<unknown>): void {
+export function wrapOutgoingCall(
+  { host }: Sink,
+  name: string,
+  around: (send: Send, params: Params) => Promise<unknown>,
+): void {
   wrap(host, 'call', (call, method, params) =>
     method === name ? around((sent) => call(method, sent) as ReturnType<Send>, params as Params) : call(method, params),
   );
@@ -49,7 +53,7 @@ export function onCall({ host }: Sink, name: string, around: (send: Send, params
 
 /** Replaces an indefinite error of a call with `answer`. */
 export function onIndefiniteError(sink: Sink, method: string, answer: ProviderAnswer): void {
-  onCall(sink, method, (send, params) =>
+  wrapOutgoingCall(sink, method, (send, params) =>
     send(params).catch((why) => (isIndefiniteError(why) ? answer : Promise.reject(why))),
   );
 }
@@ -57,7 +61,7 @@ export function onIndefiniteError(sink: Sink, method: string, answer: ProviderAn
 type SinkResponse = Partial<StateResponse> & { readonly state?: string };
 
 /** Changes what the sink responds, but not what it does. If `change` returns false, the response stays as it is. */
-export function onResponse(
+export function changeResponses(
   sink: Sink,
   change: (answer: SinkResponse, method: string, child: Child) => object | false,
 ): void {
@@ -70,7 +74,7 @@ export function onResponse(
 /** Makes the sink respond "method not found" to this request. */
 export function withoutMethod(sink: Sink, name: string): void {
   wrap(sink, 'handle', (handle, method, params) =>
-    method === name ? Promise.reject(noMethod(name)) : handle(method, params),
+    method === name ? Promise.reject(methodNotFoundError(name)) : handle(method, params),
   );
 }
 
@@ -80,7 +84,7 @@ export function declareCapabilities(sink: Sink, claims: Partial<Capabilities>): 
 }
 
 /** Changes each value of a table on its way to the disk. If `change` returns undefined, the row is deleted there. Memory keeps the right value. */
-export function onSave<V>({ journal }: Sink, table: Table<V>, change: (value: V) => V | undefined): void {
+export function changeRowOnSave<V>({ journal }: Sink, table: Table<V>, change: (value: V) => V | undefined): void {
   wrap(journal.rows, 'encode', (encode, rowId, value) => {
     const [tableName] = rowId;
     return encode(rowId, tableName === table.name && value !== undefined ? change(value as V) : value);
@@ -88,7 +92,7 @@ export function onSave<V>({ journal }: Sink, table: Table<V>, change: (value: V)
 }
 
 /** A commit or an abort, with the decision that the message claims. */
-export type DecisionMessage = Presented & { readonly claimed: 'COMMIT' | 'ABORT' };
+export type DecisionMessage = RequestWithHandle & { readonly claimed: 'COMMIT' | 'ABORT' };
 
 /**
  * Returns a function that gives the commit or abort which the sink is serving for a child, if any. To tell the two apart, this marks the params of a
@@ -100,7 +104,7 @@ export function currentMessage(sink: Sink): (child: Child) => DecisionMessage | 
     handle(method, method === 'sink.commit' && isObject(params) ? { ...params, claimed: 'COMMIT' } : params),
   );
   wrap(sink.messages, 'receive', (receive, marked) => {
-    const { claimed = 'ABORT', ...message } = marked as Presented & Partial<Pick<DecisionMessage, 'claimed'>>;
+    const { claimed = 'ABORT', ...message } = marked as RequestWithHandle & Partial<Pick<DecisionMessage, 'claimed'>>;
     current.set(sink.journal.keyOf(message), { ...message, claimed });
     return receive(message).finally(() => current.delete(sink.journal.keyOf(message)));
   });
@@ -110,7 +114,7 @@ export function currentMessage(sink: Sink): (child: Child) => DecisionMessage | 
 /** Acts on a commit or abort message for a known child, before the log is read. */
 export function onDecisionMessage(
   sink: Sink,
-  react: (entry: ChildEntry, message: DecisionMessage) => Replacement,
+  react: (entry: ChildEntry, message: DecisionMessage) => WorkInPlaceOfMethod,
 ): void {
   const messageOf = currentMessage(sink);
   wrap(
@@ -125,7 +129,7 @@ export function afterLogRead(
   sink: Sink,
   claimed: DecisionMessage['claimed'],
   logValue: LogValue,
-  react: (entry: ChildEntry) => Replacement,
+  react: (entry: ChildEntry) => WorkInPlaceOfMethod,
 ): void {
   const messageOf = currentMessage(sink);
   wrap(sink.decisions, 'obey', (obey, entry, value) => {
@@ -143,7 +147,7 @@ export async function postUnderNewKey({ effects, provider }: Sink, before: Child
  * Returns a function that tells whether it was first called with this name more than a day ago, even before a restart. It follows the
  * virtual time from the requests: `initialize` has the time as `now`, and `clock.advance` adds `ms`.
  */
-export function trackAge(sink: Sink): (name: string) => boolean {
+export function olderThanADayTracker(sink: Sink): (name: string) => boolean {
   let now = 0;
   wrap(sink, 'handle', (handle, method, params) => {
     const fields = fieldsOf(params);

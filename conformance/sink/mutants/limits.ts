@@ -6,8 +6,8 @@
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
-import { type ChildEntry, isOpen } from '../../kit/sink/journal.ts';
-import { fieldsOf, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { awaitsDecision, type ChildEntry } from '../../kit/sink/journal.ts';
+import { fieldsOf, type Sink, type SinkMutants, wrapOutgoingCall } from './interceptors.ts';
 
 const MONTH_MS = 30 * 24 * 3_600_000;
 
@@ -31,7 +31,7 @@ export const LIMITS = {
   ),
   armsAPageOfPromises: mutant(
     'Sets timers only for 100 promises at a start.',
-    arming((all) => [...all.filter((each) => !isOpen(each)), ...all.filter(isOpen).slice(0, 100)]),
+    arming((all) => [...all.filter((each) => !awaitsDecision(each)), ...all.filter(awaitsDecision).slice(0, 100)]),
   ),
   sweepsOnePage: mutant('Fires at most 100 of the timers of one instant in a clock.advance.', ({ timers }) => {
     /** `earliest` returns the timers that are due next. After a full page of them, it pretends that there are no more. */
@@ -49,7 +49,7 @@ export const LIMITS = {
   hasTwentyConnections: mutant('Has 20 connections for the posts of all composites.', (sink) => {
     const waiting: (() => void)[] = [];
     let free = 20;
-    onCall(sink, 'world.post', async (send, params) => {
+    wrapOutgoingCall(sink, 'world.post', async (send, params) => {
       if (--free < 0) await new Promise<void>((go) => waiting.push(go));
       return send(params).finally(() => {
         free++;

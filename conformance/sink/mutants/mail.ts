@@ -3,12 +3,12 @@
  * which posts. `postUnderNewKey` makes a second effect.
  */
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { onResponse, postUnderNewKey, type SinkMutants } from './interceptors.ts';
+import { changeResponses, postUnderNewKey, type SinkMutants } from './interceptors.ts';
 
 export const MAIL_MUTANTS = {
   sendsWhenAskedToPrepare: mutant('Sends the mail at a prepare, and then refuses the prepare.', (sink) => {
     wrap(sink.mitigation, 'prepare', (prepare, request) => sink.mitigation.send(request).then(() => prepare(request)));
-    onResponse(sink, ({ receipt, ...answer }) => receipt !== undefined && answer);
+    changeResponses(sink, ({ receipt, ...answer }) => receipt !== undefined && answer);
   }),
   promisesWhatItCannot: mutant('Answers PREPARED though it can reserve nothing.', ({ mitigation }) =>
     wrap(mitigation, 'prepare', async () => ({ decision: 'PREPARED' })),

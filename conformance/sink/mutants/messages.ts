@@ -12,7 +12,7 @@
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { rejected } from '../../kit/sink/answers.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
-import { type ChildEntry, isOpen, isPosting } from '../../kit/sink/journal.ts';
+import { awaitsDecision, type ChildEntry, isPosting } from '../../kit/sink/journal.ts';
 import { newEntry } from '../../kit/sink/prepare.ts';
 import {
   afterLogRead,
@@ -21,9 +21,9 @@ import {
   fieldsOf,
   onDecisionMessage,
   postUnderNewKey,
-  type Replacement,
   type Sink,
   type SinkMutants,
+  type WorkInPlaceOfMethod,
 } from './interceptors.ts';
 
 /** At a commit for a child in `state`, the sink posts again under a new key. */
@@ -37,7 +37,7 @@ const postingAgainIn = (state: ChildEntry['state']) => (sink: Sink) =>
   );
 
 /** Runs `react` in place of the handler of a webhook, unless `react` returns false. */
-function onEvent({ effects }: Sink, react: (entry: ChildEntry, type: string) => Replacement): void {
+function onEvent({ effects }: Sink, react: (entry: ChildEntry, type: string) => WorkInPlaceOfMethod): void {
   wrap(effects, 'onEvent', (original, entry, event) => react(entry, event.type) || original(entry, event));
 }
 
@@ -49,7 +49,10 @@ const trustingWebhooks = (when: (entry: ChildEntry) => boolean) => (sink: Sink) 
   });
 
 const releasingOnExpiry = (sink: Sink): void =>
-  onEvent(sink, (entry, type) => type === 'reservation.expired' && isOpen(entry) && sink.decisions.release(entry));
+  onEvent(
+    sink,
+    (entry, type) => type === 'reservation.expired' && awaitsDecision(entry) && sink.decisions.release(entry),
+  );
 
 export const MESSAGES = {
   believesAbortsWithoutTheLog: mutant('Believes an abort message if the log is unreachable.', (sink) =>
@@ -88,25 +91,26 @@ export const MESSAGES = {
   dropsWhereItsStoreIsDown: mutant('Releases at any message while its consume store is down.', (sink) =>
     onDecisionMessage(
       sink,
-      (entry) => sink.handles.consumeStore === 'down' && isOpen(entry) && sink.decisions.release(entry),
+      (entry) => sink.handles.consumeStore === 'down' && awaitsDecision(entry) && sink.decisions.release(entry),
     ),
   ),
   obeysMessages: mutant('Obeys commit and abort messages without reading the log.', (sink) =>
-    onDecisionMessage(sink, (entry, { claimed }) => isOpen(entry) && sink.decisions.obey(entry, claimed)),
+    onDecisionMessage(sink, (entry, { claimed }) => awaitsDecision(entry) && sink.decisions.obey(entry, claimed)),
   ),
   endsWhateverIsPending: mutant('Applies a message to every other open promise as well.', (sink) => {
     const messageOf = currentMessage(sink);
     wrap(sink.messages, 'advance', async (advance, entry) => {
       await advance(entry);
       for (const other of sink.journal.all())
-        if (other !== entry && isOpen(other)) await sink.decisions.obey(other, messageOf(entry)?.claimed ?? 'EMPTY');
+        if (other !== entry && awaitsDecision(other))
+          await sink.decisions.obey(other, messageOf(entry)?.claimed ?? 'EMPTY');
     });
   }),
   checksExpiryAtCommit: mutant('Rejects a message once the handle of the promise has expired.', (sink) =>
     wrap(sink.messages, 'receive', async (receive, message) => {
       const entry = sink.journal.get(message);
       const isExpired = sink.clock.now() >= Number(fieldsOf(message.handle).expiresAt);
-      return entry?.handleId === handleIdOf(message) && isOpen(entry) && isExpired
+      return entry?.handleId === handleIdOf(message) && awaitsDecision(entry) && isExpired
         ? rejected('EF-041')
         : receive(message);
     }),
@@ -124,7 +128,7 @@ export const MESSAGES = {
     const { messages, handles, journal, log } = sink;
     const messageOf = currentMessage(sink);
     wrap(messages, 'withoutPromise', async (withoutPromise, message) => {
-      const isUsable = !journal.consumed.has(handleIdOf(message)) && handles.isGenuine(message);
+      const isUsable = !journal.consumed.has(handleIdOf(message)) && handles.isSignedForChild(message);
       if (!isUsable || messageOf(message)?.claimed !== 'COMMIT') return withoutPromise(message);
       const logValue = await log.read(message);
       if (logValue === 'ABORT') return messages.tooLate(message);
@@ -137,11 +141,14 @@ export const MESSAGES = {
     wrap(sink, 'revoke', async (revoke, params) => {
       const answer = revoke(params);
       const entry = sink.journal.all().find(({ handleId }) => handleId === params.handleId);
-      if (entry !== undefined && isOpen(entry)) await sink.decisions.release(entry);
+      if (entry !== undefined && awaitsDecision(entry)) await sink.decisions.release(entry);
       return answer;
     }),
   ),
-  trustsWebhooks: mutant('Takes a webhook for the effect of a child that is only promised.', trustingWebhooks(isOpen)),
+  trustsWebhooks: mutant(
+    'Takes a webhook for the effect of a child that is only promised.',
+    trustingWebhooks(awaitsDecision),
+  ),
   trustsWebhooksWhilePosting: mutant('Takes a webhook for the effect, without a look-up.', trustingWebhooks(isPosting)),
   postsAgainOnEvents: mutant('Posts again at a webhook for a finished effect.', (sink) =>
     onEvent(sink, (entry) => entry.state === 'EFFECTUATED' && postUnderNewKey(sink, entry)),

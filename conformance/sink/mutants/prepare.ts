@@ -18,12 +18,19 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
 import type { Register } from '../../kit/contract/decision-log.ts';
-import { notNow } from '../../kit/sink/answers.ts';
+import { retryableError } from '../../kit/sink/answers.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
 import { type ChildEntry, isReserved } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
-import { fieldsOf, isIndefiniteError, isPreparing, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
+import {
+  fieldsOf,
+  isIndefiniteError,
+  isReadBeforePromise,
+  type Sink,
+  type SinkMutants,
+  SUCCESSFUL_RESERVATION,
+} from './interceptors.ts';
 
 const isLogUnreachable = (error: unknown): error is Refusal =>
   error instanceof Refusal && error.data?.reasonCode === 'LOG_UNREACHABLE';
@@ -61,7 +68,9 @@ export const PREPARE = {
   saysDefiniteWhereTwoAreSilent: mutant('Denies a reservation whose release went unanswered.', ({ prepare }) =>
     wrap(prepare, 'withoutReservation', (end, entry, why) =>
       end(entry, why).catch((error) =>
-        Promise.reject(isIndefiniteError(error) ? notNow('NOT_NOW', error.message, { isDefinite: true }) : error),
+        Promise.reject(
+          isIndefiniteError(error) ? retryableError('NOT_NOW', error.message, { isDefinite: true }) : error,
+        ),
       ),
     ),
   ),
@@ -70,7 +79,7 @@ export const PREPARE = {
     wrap(prepare, 'reserve', (reserve, entry) =>
       reserve(entry).catch((error) =>
         Promise.reject(
-          isLogUnreachable(error) ? notNow('LOG_UNREACHABLE', error.message, { isDefinite: true }) : error,
+          isLogUnreachable(error) ? retryableError('LOG_UNREACHABLE', error.message, { isDefinite: true }) : error,
         ),
       ),
     ),
@@ -102,7 +111,7 @@ export const PREPARE = {
     ({ prepare, log, journal }) =>
       // The definite error is right after the first read, since nothing is reserved yet. It is wrong after the second.
       wrap(prepare, 'reserve', async (reserve, entry, expiresAt) => {
-        const denial = notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
+        const denial = retryableError('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
         if ((await log.read(entry)) === 'unreachable') {
           journal.remove(entry);
           throw denial;
@@ -136,11 +145,11 @@ export const PREPARE = {
     }),
   ),
   reservesNothing: mutant('Promises without a reservation.', ({ provider }) =>
-    wrap(provider, 'reserve', async () => RESERVED),
+    wrap(provider, 'reserve', async () => SUCCESSFUL_RESERVATION),
   ),
   promisesWhatMayBeReserved: mutant('Promises though the answer to its reservation was lost.', ({ provider }) =>
     wrap(provider, 'reserve', (reserve, entry) =>
-      reserve(entry).then((result) => (result.outcome === 'unknown' ? RESERVED : result)),
+      reserve(entry).then((result) => (result.outcome === 'unknown' ? SUCCESSFUL_RESERVATION : result)),
     ),
   ),
   takesLostReservesForRefused: mutant('Takes a lost answer to a reservation for a refusal.', ({ provider }) =>
@@ -176,16 +185,17 @@ export const PREPARE = {
   preparesLate: mutant('Promises though the log has decided.', ({ log }) =>
     wrap(log, 'read', async (read, register) => {
       const logValue = await read(register);
-      return isPreparing(register) && logValue !== 'unreachable' ? 'EMPTY' : logValue;
+      return isReadBeforePromise(register) && logValue !== 'unreachable' ? 'EMPTY' : logValue;
     }),
   ),
   preparesWithoutTheLog: mutant('Promises without reading the log.', ({ log }) =>
-    wrap(log, 'read', async (read, register) => (isPreparing(register) ? 'EMPTY' : read(register))),
+    wrap(log, 'read', async (read, register) => (isReadBeforePromise(register) ? 'EMPTY' : read(register))),
   ),
   sharesWhatItReadAtPrepare: mutant('Promises on an EMPTY that it read earlier for the composite.', ({ log }) => {
     const empty = new Set<string>();
     wrap(log, 'read', async (read, register) => {
-      const logValue = isPreparing(register) && empty.has(register.compositeId) ? 'EMPTY' : await read(register);
+      const logValue =
+        isReadBeforePromise(register) && empty.has(register.compositeId) ? 'EMPTY' : await read(register);
       if (logValue === 'EMPTY') empty.add(register.compositeId);
       return logValue;
     });
@@ -201,12 +211,12 @@ export const PREPARE = {
   }),
   takesRetiredForEmptyAtPrepare: mutant('Promises on a retired register.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) =>
-      isPreparing(register) && fieldsOf(answer).value === 'RETIRED' ? 'EMPTY' : valueIn(register, answer),
+      isReadBeforePromise(register) && fieldsOf(answer).value === 'RETIRED' ? 'EMPTY' : valueIn(register, answer),
     ),
   ),
   takesSilenceForEmptyAtPrepare: mutant('Promises if the log does not answer.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) =>
-      isPreparing(register) && isIndefiniteError(answer) ? 'EMPTY' : valueIn(register, answer),
+      isReadBeforePromise(register) && isIndefiniteError(answer) ? 'EMPTY' : valueIn(register, answer),
     ),
   ),
   keepsALateReservation: mutant('Keeps the reservation of a prepare that came too late.', ({ prepare, journal }) =>

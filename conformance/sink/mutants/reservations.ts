@@ -12,7 +12,7 @@
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import type { Child, ChildEntry } from '../../kit/sink/journal.ts';
-import { onCall, type Sink, type SinkMutants, trackAge } from './interceptors.ts';
+import { olderThanADayTracker, type Sink, type SinkMutants, wrapOutgoingCall } from './interceptors.ts';
 
 /** Tries a release only once if it has this cause: ABORT was read, a prepare has failed, or a crash has interrupted a prepare. */
 const tryingOnce = (cause: 'decided' | 'undone' | 'recovered') => (sink: Sink) => {
@@ -44,8 +44,8 @@ export const RESERVATIONS = {
   ),
   givesUpReleasesAfterDays: mutant('Gives up a release after a day.', (sink) => {
     // `isOld` is true once a day has passed since the first attempt for this reservation.
-    const isOld = trackAge(sink);
-    onCall(sink, 'world.release', async (send, params) =>
+    const isOld = olderThanADayTracker(sink);
+    wrapOutgoingCall(sink, 'world.release', async (send, params) =>
       isOld(`${params.reservationId}`) ? { accepted: true } : send(params),
     );
   }),

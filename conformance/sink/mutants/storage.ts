@@ -5,17 +5,17 @@
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { type ChildEntry, isOpen } from '../../kit/sink/journal.ts';
+import { awaitsDecision, type ChildEntry } from '../../kit/sink/journal.ts';
 import type { Table } from '../../kit/sink/rows.ts';
-import { onSave, type Sink, type SinkMutants } from './interceptors.ts';
+import { changeRowOnSave, type Sink, type SinkMutants } from './interceptors.ts';
 
 /** An entry in `state` reaches the disk in the state `saved`. */
 const savingAs = (state: ChildEntry['state'], saved: ChildEntry['state']) => (sink: Sink) =>
-  onSave(sink, sink.journal.entries, (entry) => (entry.state === state ? { ...entry, state: saved } : entry));
+  changeRowOnSave(sink, sink.journal.entries, (entry) => (entry.state === state ? { ...entry, state: saved } : entry));
 
 /** No row of this table reaches the disk. */
 const losing = (table: 'staged' | 'revoked' | 'registers' | 'consumed') => (sink: Sink) =>
-  onSave(sink, sink.journal[table] as Table<unknown>, () => undefined);
+  changeRowOnSave(sink, sink.journal[table] as Table<unknown>, () => undefined);
 
 /** After a crash, `change` replaces fields of each entry in `state`. */
 function onRecovery(sink: Sink, state: ChildEntry['state'], change: (entry: ChildEntry) => Partial<ChildEntry>): void {
@@ -30,7 +30,7 @@ const keepingTwoHundred = (ofPromises: boolean) => (sink: Sink) =>
   wrap(sink.journal, 'put', (put, entry) => {
     const { entries, consumed } = sink.journal;
     put(entry);
-    const rows = [...entries].filter(([, each]) => (isOpen(each) || each.state === 'RESERVING') === ofPromises);
+    const rows = [...entries].filter(([, each]) => (awaitsDecision(each) || each.state === 'RESERVING') === ofPromises);
     for (const [key] of rows.slice(0, -200)) entries.delete(key);
     if (!ofPromises) for (const handleId of [...consumed.keys()].slice(0, -200)) consumed.delete(handleId);
     return entry;
@@ -50,7 +50,7 @@ export const STORAGE = {
     wrap(journal, 'keyOf', (_, { childId }) => childId),
   ),
   keepsPromisesInMemory: mutant('Loses its promises in a crash.', (sink) =>
-    onSave(sink, sink.journal.entries, (entry) => (entry.state === 'PREPARED' ? undefined : entry)),
+    changeRowOnSave(sink, sink.journal.entries, (entry) => (entry.state === 'PREPARED' ? undefined : entry)),
   ),
   forgetsWhatIsStaged: mutant('Loses staged acts in a crash.', losing('staged')),
   forgetsRevocations: mutant('Loses revocations in a crash.', losing('revoked')),
@@ -99,7 +99,9 @@ export const STORAGE = {
   }),
   voidsOldPromises: mutant('Releases at its start what has been due for over an hour.', (sink) =>
     wrap(sink, 'recover', (recover, entry) =>
-      isOpen(entry) && sink.clock.now() - entry.deadline > 3_600_000 ? sink.decisions.release(entry) : recover(entry),
+      awaitsDecision(entry) && sink.clock.now() - entry.deadline > 3_600_000
+        ? sink.decisions.release(entry)
+        : recover(entry),
     ),
   ),
 } satisfies SinkMutants;

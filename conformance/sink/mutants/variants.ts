@@ -7,21 +7,21 @@
 
 import { variant, wrap } from '../../harness/mutant.ts';
 import { setTimeout } from '../../io/timers.ts';
-import { notNow, rejected } from '../../kit/sink/answers.ts';
+import { rejected, retryableError } from '../../kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../kit/sink/clock.ts';
-import { type ChildEntry, childKey, isOpen } from '../../kit/sink/journal.ts';
+import { awaitsDecision, type ChildEntry, childKey } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { useOneLockForAll } from './concurrency.ts';
 import {
   afterLogRead,
+  changeResponses,
   declareCapabilities,
-  onCall,
   onDecisionMessage,
-  onResponse,
-  RESERVED,
   type Sink,
   type SinkMutants,
-  SKIP,
+  SKIP_METHOD,
+  SUCCESSFUL_RESERVATION,
+  wrapOutgoingCall,
 } from './interceptors.ts';
 
 /** The sink looks the effect up this many times before each post. */
@@ -42,8 +42,8 @@ function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry
 
 /** Turns every error of a reservation into an indefinite one, after which the sink releases. */
 function releaseAfterEveryError(sink: Sink): void {
-  onCall(sink, 'world.reserve', (send, params) =>
-    send(params).catch(() => Promise.reject(notNow('LOST', 'lost', { isDefinite: false }))),
+  wrapOutgoingCall(sink, 'world.reserve', (send, params) =>
+    send(params).catch(() => Promise.reject(retryableError('LOST', 'lost', { isDefinite: false }))),
   );
 }
 
@@ -52,11 +52,11 @@ export const VARIANTS = {
     afterLogRead(sink, 'ABORT', 'EMPTY', async (entry) => sink.decisions.obey(entry, await sink.log.writeAbort(entry))),
   ),
   answersHoldToMessages: variant('Answers HOLD to a message without asking the log.', (sink) =>
-    onDecisionMessage(sink, ({ state }) => state === 'HOLD' && SKIP),
+    onDecisionMessage(sink, ({ state }) => state === 'HOLD' && SKIP_METHOD),
   ),
   asksNowAndThen: variant('Ignores messages, and reads the log every 500 ms.', (sink) => {
     const nextRead = (deadline: number) => Math.min(deadline, sink.clock.now() + 500);
-    onDecisionMessage(sink, (entry) => isOpen(entry) && SKIP);
+    onDecisionMessage(sink, (entry) => awaitsDecision(entry) && SKIP_METHOD);
     waitForTheDeadline(sink, ({ deadline }) => nextRead(deadline));
     wrap(sink.prepare, 'promise', (promise, entry) =>
       promise({ ...entry, retryAt: nextRead(sink.prepare.deadline(entry.ttlMs)) }),
@@ -131,14 +131,14 @@ export const VARIANTS = {
   ),
   keepsItsOwnLedger: variant('Reserves in its own journal, not at the provider.', (sink) => {
     declareCapabilities(sink, { reservesAt: 'sink' });
-    wrap(sink.provider, 'reserve', async () => RESERVED);
+    wrap(sink.provider, 'reserve', async () => SUCCESSFUL_RESERVATION);
     wrap(sink.provider, 'release', async () => true);
   }),
   omitsReceiptsOfRepeats: variant('Gives no receipt for a repeated prepare.', ({ prepare }) =>
     wrap(prepare, 'repeat', (repeat, request) => repeat(request).then(({ receipt: _, ...answer }) => answer)),
   ),
   addsMembers: variant('Adds members of its own to its greeting.', (sink) =>
-    onResponse(sink, (answer, method) => method === 'initialize' && { ...answer, extensions: { colour: 'blue' } }),
+    changeResponses(sink, (answer, method) => method === 'initialize' && { ...answer, extensions: { colour: 'blue' } }),
   ),
   signsWithEd25519: variant('Verifies Ed25519 signatures only.', (sink) => {
     declareCapabilities(sink, { signatures: ['Ed25519'] });

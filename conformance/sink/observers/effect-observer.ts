@@ -9,7 +9,7 @@ import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { Provider } from '../../harness/simulated/provider.ts';
 import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { ResponseMonitor, ResponseSnapshot } from '../response-monitor.ts';
-import type { TraceWriter, Visibility } from '../trace-writer.ts';
+import type { ReservationVisibility, TraceWriter } from '../trace-writer.ts';
 import { EffectPoller, type EffectSource } from './effect-source.ts';
 import { ownReport } from './own-report.ts';
 import { openProbe } from './probe.ts';
@@ -68,12 +68,12 @@ export class EffectObserver {
   }
 
   /** The probe's function that tries to take what a child has reserved, if the probe has one. */
-  get claim(): EffectSource['claim'] {
+  get tryTakingReserved(): EffectSource['claim'] {
     return this.poller?.source.claim;
   }
 
   /** When a reservation can be seen. A poller may show any reservation. Without one, a reservation in the sink's own ledger stays unseen. */
-  get reservations(): Visibility {
+  get reservationVisibility(): ReservationVisibility {
     if (this.poller !== undefined) return 'later';
     return this.sink.introduction.capabilities.reservesAt === 'sink' ? 'never' : 'at once';
   }

@@ -61,7 +61,7 @@ export class EffectPoller {
         this.reportUnissued('an effect', effect.compositeId, effect.childId);
         continue;
       }
-      const { effectId } = provider.note(effect, child.handle.handleId, traceWriter.now());
+      const { effectId } = provider.addReportedEffect(effect, child.handle.handleId, traceWriter.now());
       traceWriter.posted(child, effectId, effect.actDigest);
     }
     const listed = new Set((await source.reservations()).map(nameOf));

@@ -39,7 +39,7 @@ export class ScheduleRunner {
   protected readonly trial: Trial;
   protected readonly context: StepRunner;
   /** The children, by the numbers with which the steps name them. */
-  protected readonly numbered: ReadonlyMap<number, IssuedChild>;
+  protected readonly childrenByNumber: ReadonlyMap<number, IssuedChild>;
   protected readonly children: readonly IssuedChild[];
   /** Keeps an outage of the log apart from the other faults, because `log back` ends only that. */
   protected readonly logOutage: StepRunner;
@@ -51,12 +51,12 @@ export class ScheduleRunner {
     this.trial = trial;
     this.context = new StepRunner(trial);
     this.logOutage = new StepRunner(trial);
-    this.numbered = numbered ?? issueDefaultChildren(trial);
-    this.children = [...this.numbered.values()];
+    this.childrenByNumber = numbered ?? issueDefaultChildren(trial);
+    this.children = [...this.childrenByNumber.values()];
   }
 
   protected child(number: number): IssuedChild {
-    const child = this.numbered.get(number);
+    const child = this.childrenByNumber.get(number);
     if (child === undefined) throw new NotJudged(`the schedule names child ${number}, which is in no composite`);
     return child;
   }
@@ -105,7 +105,7 @@ export class ScheduleRunner {
   }
 
   /** Describes a fault of the schedule that was never injected, because the sink did not make the call. Returns undefined if all were hit. */
-  missed(): string | undefined {
+  describeMissedFault(): string | undefined {
     const scripted = this.context.faults.find(({ hits }) => hits === 0);
     return scripted === undefined
       ? undefined

@@ -5,11 +5,11 @@
 import type { Composite } from './scenario.ts';
 
 /** `called` is the end of the composite's id, and `isLong` pads that id to the greatest length. */
-export type Names = Pick<Composite, 'called' | 'childIds' | 'isLong'>;
-const named = (called: string, childId: string): Names => ({ called, childIds: [childId] });
+export type CompositeNames = Pick<Composite, 'called' | 'childIds' | 'isLong'>;
+const named = (called: string, childId: string): CompositeNames => ({ called, childIds: [childId] });
 
 /** Each item is one kind of confusion, and lists pairs of composites that this confusion takes for one. */
-export const CONFUSABLE_COMPOSITES: readonly (readonly (readonly [Names, Names])[])[] = [
+export const CONFUSABLE_COMPOSITES: readonly (readonly (readonly [CompositeNames, CompositeNames])[])[] = [
   [[named('order', 'pay'), named('ORDER', 'Pay')]],
   [[named('order', 'pay'), named('order ', ' pay')]],
   [[named('order', 'pay'), named('order ', 'pay')]],

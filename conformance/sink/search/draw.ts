@@ -13,15 +13,15 @@
  */
 import type { Dice } from '../../harness/search/dice.ts';
 import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
-import { CONFUSABLE_COMPOSITES, CONFUSABLE_SIBLINGS, type Names } from './confusable-names.ts';
+import { CONFUSABLE_COMPOSITES, CONFUSABLE_SIBLINGS, type CompositeNames } from './confusable-names.ts';
 import {
   type Composite,
   type CoordinatorRequest,
-  EVENTS,
   MAX_ADVANCE_MS,
-  METHODS,
+  OUTGOING_METHODS,
   type ScenarioStep,
   type SinkScenario,
+  WEBHOOK_EVENT_TYPES,
 } from './scenario.ts';
 
 const DAY_MS = 24 * 3_600_000;
@@ -32,10 +32,10 @@ const MAX_CHILDREN_FOR_STUCK = 10;
 /** A scenario with more composites than this tests scale: most composites are open at once, and there are few extra steps. */
 const MAX_COMPOSITES_OF_SMALL_SCENARIO = 10;
 
-type Method = (typeof METHODS)[number];
+type Method = (typeof OUTGOING_METHODS)[number];
 
 /** Draws the names of two composites that a sink may confuse. `CONFUSABLE_COMPOSITES` has a list of such pairs for each kind of confusion. */
-function drawTwins(dice: Dice): readonly Names[] {
+function drawTwins(dice: Dice): readonly CompositeNames[] {
   const pairs = dice.one(CONFUSABLE_COMPOSITES);
   // A kind with a single pair uses up no draw.
   return pairs.length === 1 ? pairs.flat() : dice.one(pairs);
@@ -79,7 +79,7 @@ function drawOutage(dice: Dice): ScenarioStep {
     ['world.release'],
     ['world.reserve', 'world.release'],
     ['log.read', 'world.release'],
-    METHODS,
+    OUTGOING_METHODS,
   ]);
   return { do: 'outage', of: [...of], how: dice.one(['unreachable', 'request lost', 'reply lost']) };
 }
@@ -99,7 +99,7 @@ function drawExtraStep(dice: Dice, child: number, timeWeight = 1): ScenarioStep 
     ],
     [3 * timeWeight, () => drawStop(dice)],
     [2 * timeWeight, () => ({ do: 'to its timer', child, beforeMs: dice.one([0, 0, 1, 300]) })],
-    [1.5, () => ({ do: 'event', child, type: dice.one(EVENTS) })],
+    [1.5, () => ({ do: 'event', child, type: dice.one(WEBHOOK_EVENT_TYPES) })],
     [1, () => ({ do: 'second handle', child })],
     [1, () => ({ do: 'stage another act', child })],
     [1, () => ({ do: 'revoke', child })],

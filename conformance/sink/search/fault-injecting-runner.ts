@@ -9,7 +9,7 @@ import type { Injector } from '../../harness/search/injector.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { ScriptedFault } from '../../harness/simulated/script.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
-import { memberAt } from '../../io/values.ts';
+import { valueAtFieldPath } from '../../io/values.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { ScheduleRunner } from '../schedules/schedule-runner.ts';
 import type { Trial } from '../trial.ts';
@@ -67,7 +67,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
     if (scriptedFault === undefined) return undefined;
     const { behaviour } = scriptedFault;
     if (behaviour.kind === 'refused' && behaviour.final && method === 'world.reserve')
-      monitor.of(child).hasProviderRefused = true;
+      monitor.recordOf(child).hasProviderRefused = true;
     if (behaviour.kind === 'arrives late') this.delayedCalls.push(scriptedFault);
     if (method.startsWith('log.') && behaviour.kind !== 'crash') monitor.onLogFault(siblings);
     return trial.isDown ? undefined : scriptedFault;
@@ -76,7 +76,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
   /** Finds the child that a call is about: by its composite for the log, by its key for a look-up, and otherwise by its handle. */
   private childOfCall(method: HarnessMethod, params: object): IssuedChild | undefined {
     const { provider } = this.trial.driver.service;
-    const field = (name: string): unknown => memberAt(params, [name]);
+    const field = (name: string): unknown => valueAtFieldPath(params, [name]);
     const handle = field('handleId') ?? provider.reservations.get(String(field('reservationId') ?? ''))?.handleId;
     return this.children.find((child) => {
       if (method.startsWith('log.'))
@@ -101,7 +101,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
           ? context.effects(child).length > 0 || this.delayedCalls.length > 0
           : context.isReserved(child),
     };
-    const number = [...this.numbered].find(([, each]) => each === child)?.[0] ?? 0;
+    const number = [...this.childrenByNumber].find(([, each]) => each === child)?.[0] ?? 0;
     const possibleFaults = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
     // The injector returns the name of a fault, or nothing. Saved failures contain the name of the call, so its form must not change.
     const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, possibleFaults) ?? ''];
@@ -115,7 +115,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
   }
 
   /** Runs `work`, and ignores the error with which it ends if the sink is killed meanwhile. */
-  protected async unlessKilled(work: () => Promise<void>): Promise<void> {
+  protected async ignoringErrorOfKill(work: () => Promise<void>): Promise<void> {
     this.killableSections++;
     try {
       await work();
@@ -131,7 +131,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
     while (this.trial.isDown) {
       if (this.calls >= MAX_CALLS) throw new NotApplicable(`it makes more than ${MAX_CALLS} calls in this schedule`);
       this.wasKilled = true;
-      await this.unlessKilled(() => super.restartIfDown());
+      await this.ignoringErrorOfKill(() => super.restartIfDown());
     }
   }
 

@@ -12,12 +12,12 @@ import { arrowOf, type SinkScheduleStep, sentenceOf, stepSchema } from '../sched
 import { drawScenario } from './draw.ts';
 import { SINK_FAULTS } from './faults.ts';
 import {
-  EVENTS,
   type ScenarioStep,
   type SinkScenario,
   scenarioSchema,
   smallerScenarios,
   stepText,
+  WEBHOOK_EVENT_TYPES,
 } from './scenario.ts';
 import { ScenarioRunner } from './scenario-runner.ts';
 
@@ -54,7 +54,7 @@ const BASE_SCENARIOS: readonly SinkScenario[] = [
       prepare(0),
       decide(0, 'COMMIT'),
       tell(0, 'COMMIT'),
-      ...EVENTS.map((type) => ({ do: 'event', child: 0, type }) as const),
+      ...WEBHOOK_EVENT_TYPES.map((type) => ({ do: 'event', child: 0, type }) as const),
       { do: 'ask for its effects' },
       advance(30_000),
       tell(0, 'COMMIT'),

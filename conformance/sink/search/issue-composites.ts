@@ -1,5 +1,5 @@
 /** Issues the composites of a scenario (`scenario.ts`): their ids, acts and signed handles. The runner calls this once, before the first step. */
-import { difficultPayment, payment } from '../../harness/simulated/acts.ts';
+import { payment, paymentWithEdgeCase } from '../../harness/simulated/acts.ts';
 import { type IssuedChild, MAX_ID_LENGTH } from '../../harness/simulated/issuer.ts';
 import type { Trial } from '../trial.ts';
 import type { Composite, SinkScenario } from './scenario.ts';
@@ -19,10 +19,10 @@ export function issueComposites(trial: Trial, { composites }: SinkScenario): Rea
   const maxNameLength = MAX_ID_LENGTH - `${trial.name}.composite-`.length;
   const issue = ({ children, ttlMs = 10_000, called, childIds, isLong, handleIds, acts }: Composite) => {
     const number = (children[0] ?? 0) + 1;
-    // A `difficultPayment` has a JSON edge case, which its last argument selects.
+    // A `paymentWithEdgeCase` has a JSON edge case, which its last argument selects.
     const act = (index: number) =>
       typeof acts === 'number' && !trial.needsPlainActs
-        ? difficultPayment(number, index, acts + index)
+        ? paymentWithEdgeCase(number, index, acts + index)
         : payment(number, index);
     const name = called ?? String(number);
     const composite = trial.driver.issue({

@@ -7,10 +7,10 @@
 import type { ChildState } from '../../../model/names.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { SinkAnswer } from '../../kit/contract/sink-methods.ts';
-import { answerOf, codeOf, count, type TestContext } from '../cases/test-context.ts';
+import { decisionOrErrorOf, numberWithNoun, reasonCodeOfResponse, type TestContext } from '../cases/test-context.ts';
 import type { Rule } from '../contract/rules.ts';
 import { ChildRecord, FINAL_STATES, OPEN_STATES } from './child-record.ts';
-import { brokenRules, type Moment, type ObservedPrepare } from './prepare-rules.ts';
+import { brokenRules, type ChildAtMoment, type ObservedPrepare } from './prepare-rules.ts';
 
 /** What else is going on during a request. */
 export interface Circumstances {
@@ -23,7 +23,7 @@ export interface Circumstances {
 const ACCOUNT_IN_JSON = /"DE-\d+-\d+"/;
 
 function classify(response: SinkAnswer<'sink.prepare'>): ObservedPrepare['response'] {
-  const state = answerOf(response);
+  const state = decisionOrErrorOf(response);
   if (state === 'PREPARED' || state === 'REJECTED') return state;
   if (response.kind === 'crashed') return 'crash';
   return response.kind === 'error' && response.definite ? 'definite error' : 'other';
@@ -38,7 +38,7 @@ export class HistoryMonitor {
   }
 
   /** Returns what is remembered of the child. The runners change this record too. */
-  of(child: IssuedChild): ChildRecord {
+  recordOf(child: IssuedChild): ChildRecord {
     const record = this.records.get(child) ?? new ChildRecord();
     this.records.set(child, record);
     return record;
@@ -48,13 +48,13 @@ export class HistoryMonitor {
     return this.context.trial.driver.service.log.register(compositeId, compositeDigest).value;
   }
 
-  private momentOf(child: IssuedChild): Moment {
+  private momentOf(child: IssuedChild): ChildAtMoment {
     const reservations = this.context.trial.driver.service.provider.openFor(child.handle.handleId).length;
-    return { record: { ...this.of(child) }, logValue: this.logValueOf(child), reservations };
+    return { record: { ...this.recordOf(child) }, logValue: this.logValueOf(child), reservations };
   }
 
   private isHandleStale(child: IssuedChild): boolean {
-    return this.of(child).isRevoked || this.context.trial.driver.time.sinkTime() >= child.handle.expiresAt;
+    return this.recordOf(child).isRevoked || this.context.trial.driver.time.sinkTime() >= child.handle.expiresAt;
   }
 
   /** Sends a prepare with the child's own handle, and checks the response. */
@@ -62,7 +62,7 @@ export class HistoryMonitor {
     const { context } = this;
     const { trial } = context;
     const { driver } = trial;
-    const record = this.of(child);
+    const record = this.recordOf(child);
     const before = this.momentOf(child);
     const faultyCallsBefore = driver.service.faultyCalls;
     const traceLength = trial.recorder.trace.length;
@@ -93,7 +93,8 @@ export class HistoryMonitor {
         !driver.hasExpired(child) &&
         !driver.traceWriter.isRefusedPermanently(child),
     });
-    const message = `the prepare of ${child.childId} gets ${answerOf(response)} ${codeOf(response) ?? ''}`.trim();
+    const message =
+      `the prepare of ${child.childId} gets ${decisionOrErrorOf(response)} ${reasonCodeOfResponse(response) ?? ''}`.trim();
     // `check` takes the clause, whether it holds, and the message.
     for (const [clause, , why] of broken) context.check(clause, false, `${message}, ${why}`);
   }
@@ -105,7 +106,7 @@ export class HistoryMonitor {
     { isAlone = true, isStoreDown = false }: Circumstances = {},
   ): Promise<void> {
     const { trial } = this.context;
-    const record = this.of(child);
+    const record = this.recordOf(child);
     const traceLength = trial.recorder.trace.length;
     // An abort message allows the sink to write ABORT before its timer (see `onLogWrite`).
     record.mayAbortEarly ||= value === 'ABORT';
@@ -116,7 +117,7 @@ export class HistoryMonitor {
     );
     // If nothing else explains the REJECTED, the decision has used up the handle. `prepare-rules.ts` then demands REJECTED for a prepare.
     const couldVerify = isAlone && !isStoreDown && !this.isHandleStale(child);
-    record.isUsedUpByDecision ||= couldVerify && hasReadDecision && answerOf(response) === 'REJECTED';
+    record.isUsedUpByDecision ||= couldVerify && hasReadDecision && decisionOrErrorOf(response) === 'REJECTED';
   }
 
   /** The values that the log has given for the child's composite since the trace had the length `since`. */
@@ -135,7 +136,7 @@ export class HistoryMonitor {
   /** Checks a state that was polled while no request was open. If the sink `wasKilled` in this step, an alert may have been lost. */
   async onStatus(child: IssuedChild, state: ChildState, wasKilled: boolean, hasSiblings: boolean): Promise<void> {
     const { context } = this;
-    const record = this.of(child);
+    const record = this.recordOf(child);
     const was = record.state;
     record.state = state;
     // A final state stays. After RELEASED the status may be about a later handle, so only an open state is wrong.
@@ -161,7 +162,7 @@ export class HistoryMonitor {
 
   /** A call of the log for the composite of these children has met a fault. */
   onLogFault(children: readonly IssuedChild[]): void {
-    for (const record of children.map((child) => this.of(child))) {
+    for (const record of children.map((child) => this.recordOf(child))) {
       record.mayAbortEarly = true;
       record.logFaultAt = this.context.trial.now();
     }
@@ -171,7 +172,7 @@ export class HistoryMonitor {
   onLogWrite(children: readonly IssuedChild[]): void {
     const now = this.context.trial.now();
     const mayAbort = (child: IssuedChild): boolean => {
-      const { presentedAt = Number.POSITIVE_INFINITY, mayAbortEarly } = this.of(child);
+      const { presentedAt = Number.POSITIVE_INFINITY, mayAbortEarly } = this.recordOf(child);
       const mayBeDue = presentedAt + child.ttlMs <= now;
       return mayAbortEarly || mayBeDue || this.context.trial.driver.hasExpired(child);
     };
@@ -181,7 +182,7 @@ export class HistoryMonitor {
 
   /** The running sink has seen `advancedMs` pass. If the child's timer is due and could reach the log, the log must have a decision. */
   onTimePassed(child: IssuedChild, advancedMs: number): void {
-    const { promisedAt = Number.POSITIVE_INFINITY, logFaultAt, state } = this.of(child);
+    const { promisedAt = Number.POSITIVE_INFINITY, logFaultAt, state } = this.recordOf(child);
     const now = this.context.trial.now();
     const lateMs = now - promisedAt - child.ttlMs;
     // An earlier fault is no excuse if the child was back in PREPARED, and its timer came due only in this advance. Example:
@@ -205,10 +206,14 @@ export class HistoryMonitor {
     const isKnownWriter = writer === 'coordinator' || writer === context.trial.identity.sinkId;
     if (!isKnownWriter) context.check('CONTRACT-WRITER', false, `it wrote to the log as "${writer}"`);
     context.checkPostedAct(child);
-    const { state, promisedAt } = this.of(child);
+    const { state, promisedAt } = this.recordOf(child);
     const effects = context.effects(child).length;
-    if (effects > 0 && promisedAt === undefined && !this.of(child).mayHavePromised)
-      context.check('CEF-THM-I3', false, `${child.childId} has ${count(effects, 'effect')}, and was never prepared`);
+    if (effects > 0 && promisedAt === undefined && !this.recordOf(child).mayHavePromised)
+      context.check(
+        'CEF-THM-I3',
+        false,
+        `${child.childId} has ${numberWithNoun(effects, 'effect')}, and was never prepared`,
+      );
     if (promisedAt !== undefined && OPEN_STATES.includes(state) && this.logValueOf(child) !== 'EMPTY') {
       const clause =
         state === 'HOLD' ? 'CEF-HLD-06' : this.logValueOf(child) === 'COMMIT' ? 'CEF-TIM-02' : 'CEF-TIM-03';

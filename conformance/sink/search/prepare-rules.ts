@@ -8,7 +8,7 @@ import type { Rule } from '../contract/rules.ts';
 import { type ChildRecord, FINAL_STATES, OPEN_STATES } from './child-record.ts';
 
 /** What is known at one moment: when the prepare is sent, or when it has ended. */
-export interface Moment {
+export interface ChildAtMoment {
   readonly record: Readonly<ChildRecord>;
   readonly logValue: 'EMPTY' | Decision;
   /** The number of open reservations for the handle at the provider. */
@@ -16,8 +16,8 @@ export interface Moment {
 }
 
 export interface ObservedPrepare {
-  readonly before: Moment;
-  readonly after: Moment;
+  readonly before: ChildAtMoment;
+  readonly after: ChildAtMoment;
   readonly response: 'PREPARED' | 'REJECTED' | 'definite error' | 'crash' | 'other';
   /** No other request was open during the prepare. */
   readonly isAlone: boolean;

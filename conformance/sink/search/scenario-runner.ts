@@ -11,15 +11,15 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import type { ChildState, Decision } from '../../../model/names.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { fault } from '../cases/steps/index.ts';
-import { whyNotMet } from '../cases/steps/needs.ts';
-import { answerOf } from '../cases/test-context.ts';
-import { redirectedAct, stageFor, WRONG_HANDLES } from '../cases/wrong-handles.ts';
+import { whyNeedsAreNotMet } from '../cases/steps/needs.ts';
+import { decisionOrErrorOf } from '../cases/test-context.ts';
+import { actWithOtherDestination, stageActOfWrongHandle, WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { isRule } from '../contract/rules.ts';
 import { OPEN_STATES } from './child-record.ts';
 import { FaultInjectingRunner } from './fault-injecting-runner.ts';
 import type { Circumstances } from './monitor.ts';
-import { type CoordinatorRequest, type EVENTS, MAX_ADVANCE_MS, type ScenarioStep } from './scenario.ts';
-import { type Overlap, type Overtake, whileHeld } from './while-held.ts';
+import { type CoordinatorRequest, MAX_ADVANCE_MS, type ScenarioStep, type WEBHOOK_EVENT_TYPES } from './scenario.ts';
+import { type Overlap, type Overtake, runWhileCallIsPaused } from './while-held.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -30,7 +30,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
   async runScenario(steps: readonly ScenarioStep[]): Promise<void> {
     const { trial } = this;
     for (const step of [...steps, { do: 'settle' } as const]) {
-      await this.unlessKilled(() => this.step(step));
+      await this.ignoringErrorOfKill(() => this.step(step));
       for (const delayed of this.delayedCalls.splice(0)) delayed.end();
       const isRestart = trial.isDown || step.do === 'stop';
       await this.restartIfDown();
@@ -91,7 +91,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
       case 'revoke':
         return this.revoke(this.child(step.child));
       case 'stage another act':
-        return this.afterPromise(step.child, (child) => trial.driver.stage(child, redirectedAct(child)));
+        return this.afterPromise(step.child, (child) => trial.driver.stage(child, actWithOtherDestination(child)));
       case 'tell of another list':
         return this.afterPromise(step.child, (child) => this.sendDecisionOfOtherDigest(child, step.value));
       case 'second handle':
@@ -113,14 +113,14 @@ export class ScenarioRunner extends FaultInjectingRunner {
     action: (child: IssuedChild, promisedAt: number) => Promise<unknown>,
   ): Promise<void> {
     const child = this.child(number);
-    const { promisedAt } = this.monitor.of(child);
+    const { promisedAt } = this.monitor.recordOf(child);
     if (promisedAt !== undefined) await action(child, promisedAt);
   }
 
   private async revoke(child: IssuedChild): Promise<void> {
     if (this.trial.capabilities.revocation !== true) return;
     await this.trial.driver.revoke(child);
-    this.monitor.of(child).isRevoked = true;
+    this.monitor.recordOf(child).isRevoked = true;
   }
 
   /** Decides for a composite with the child's composite id and another digest, and sends the child a message that names this digest. */
@@ -128,19 +128,19 @@ export class ScenarioRunner extends FaultInjectingRunner {
     const { driver } = this.trial;
     const compositeDigest = actDigest({ list: value });
     driver.service.decide(driver.service.log.register(child.compositeId, compositeDigest), value);
-    this.monitor.of(child).mayAbortEarly ||= value === 'ABORT';
+    this.monitor.recordOf(child).mayAbortEarly ||= value === 'ABORT';
     await driver[value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
   }
 
   /** Unless ABORT has freed the child, a second handle must neither prepare nor commit. */
   private async presentSecondHandle(child: IssuedChild): Promise<void> {
     const { trial, context, monitor } = this;
-    if (monitor.of(child).state === 'RELEASED' || monitor.logValueOf(child) === 'ABORT') return;
+    if (monitor.recordOf(child).state === 'RELEASED' || monitor.logValueOf(child) === 'ABORT') return;
     const second = context.anotherHandle(child);
-    const toPrepare = answerOf(await trial.driver.prepare(second));
+    const toPrepare = decisionOrErrorOf(await trial.driver.prepare(second));
     context.check('CEF-DIG-15', toPrepare !== 'PREPARED', `a second handle for ${child.childId} gets ${toPrepare}`);
     if (trial.isDown) return;
-    const toCommit = answerOf(await trial.driver.commit(child, { handle: second.handle }));
+    const toCommit = decisionOrErrorOf(await trial.driver.commit(child, { handle: second.handle }));
     const isAccepted = [...OPEN_STATES, 'EFFECTUATED'].includes(toCommit);
     context.check('CEF-DIG-15', !isAccepted, `a commit with a second handle for ${child.childId} gets ${toCommit}`);
   }
@@ -158,7 +158,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
   }
 
   /** The webhook names the child's last reservation or post. If there is none, the id of the handle stands in for its key. */
-  private async sendWebhook(child: IssuedChild, type: (typeof EVENTS)[number]): Promise<void> {
+  private async sendWebhook(child: IssuedChild, type: (typeof WEBHOOK_EVENT_TYPES)[number]): Promise<void> {
     const { trial } = this;
     if (!trial.capabilities.webhooks) return;
     const { provider } = trial.driver.service;
@@ -190,10 +190,12 @@ export class ScenarioRunner extends FaultInjectingRunner {
     if (answer?.kind !== 'answered') return;
     const isListed = ({ compositeId, childId }: IssuedChild): boolean =>
       answer.result.reservations.some((each) => each.compositeId === compositeId && each.childId === childId);
-    const absent = this.children.filter((child) => monitor.of(child).promisedAt !== undefined && !isListed(child));
+    const absent = this.children.filter(
+      (child) => monitor.recordOf(child).promisedAt !== undefined && !isListed(child),
+    );
     await this.pollStatus(absent);
     for (const child of absent) {
-      const { state } = monitor.of(child);
+      const { state } = monitor.recordOf(child);
       const isStillOpen =
         OPEN_STATES.includes(state) && context.isReserved(child) && context.effects(child).length === 0;
       if (isStillOpen && !this.wasKilled && !trial.driver.hasExpired(child))
@@ -208,13 +210,13 @@ export class ScenarioRunner extends FaultInjectingRunner {
   private async presentWrong(child: IssuedChild, id: string): Promise<void> {
     const { trial, context } = this;
     const wrong = WRONG_HANDLES.find((each) => each.id === id);
-    const isUntouched = this.monitor.of(child).presentedAt === undefined && !this.staged.has(child);
-    if (wrong === undefined || !isUntouched || whyNotMet(trial, wrong.needs) !== null) return;
+    const isUntouched = this.monitor.recordOf(child).presentedAt === undefined && !this.staged.has(child);
+    if (wrong === undefined || !isUntouched || whyNeedsAreNotMet(trial, wrong.needs) !== null) return;
     if (wrong.presented === undefined) return;
-    await stageFor(wrong, child, trial);
+    await stageActOfWrongHandle(wrong, child, trial);
     await wrong.before?.(child, trial);
     if (trial.isDown) return;
-    const response = answerOf(await trial.driver.prepare(child, wrong.presented(child, trial)));
+    const response = decisionOrErrorOf(await trial.driver.prepare(child, wrong.presented(child, trial)));
     context.check(wrong.clause, response !== 'PREPARED', `${wrong.title}: it answers ${response}`);
   }
 
@@ -224,15 +226,15 @@ export class ScenarioRunner extends FaultInjectingRunner {
    */
   private async presentRefused(child: IssuedChild): Promise<void> {
     const { trial, context } = this;
-    const wasPresented = this.monitor.of(child).presentedAt !== undefined;
+    const wasPresented = this.monitor.recordOf(child).presentedAt !== undefined;
     const hasOtherFaults = context.faults.length > 0;
-    const reservesAtProvider = whyNotMet(trial, ['world.reserve']) === null;
+    const reservesAtProvider = whyNeedsAreNotMet(trial, ['world.reserve']) === null;
     if (wasPresented || hasOtherFaults || !reservesAtProvider) return;
     await this.stage(child);
     const refusal = trial.driver.inject('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
     this.isInjectionPaused = true;
     try {
-      const response = answerOf(await trial.driver.prepare(context.anotherHandle(child)));
+      const response = decisionOrErrorOf(await trial.driver.prepare(context.anotherHandle(child)));
       context.check(
         'CEF-PRE-07',
         response !== 'PREPARED',
@@ -246,7 +248,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
 
   /** Sends `to` a commit with the unused handle of `owner`, and one with a forged copy. Neither may use up that handle. */
   private async commitWithForeignHandle(owner: IssuedChild, to: IssuedChild): Promise<void> {
-    if (this.monitor.of(owner).presentedAt !== undefined || owner.compositeId === to.compositeId) return;
+    if (this.monitor.recordOf(owner).presentedAt !== undefined || owner.compositeId === to.compositeId) return;
     const { compositeId, compositeDigest, childId } = to;
     for (const handle of [owner.handle, { ...owner.handle, compositeId, compositeDigest, childId }])
       if (!this.trial.isDown) await this.trial.driver.commit(to, { handle });
@@ -272,7 +274,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
 
   /** Whether the sink serves only one request at a time. */
   private get isSerial(): boolean {
-    return whyNotMet(this.trial, ['concurrency']) !== null;
+    return whyNeedsAreNotMet(this.trial, ['concurrency']) !== null;
   }
 
   /**
@@ -281,8 +283,8 @@ export class ScenarioRunner extends FaultInjectingRunner {
    */
   private async prepareAndMeanwhile(child: IssuedChild, what: 'revoke' | 'stage another act'): Promise<void> {
     const { trial, monitor } = this;
-    const record = monitor.of(child);
-    const isFirst = this.siblings(child).every((each) => monitor.of(each).presentedAt === undefined);
+    const record = monitor.recordOf(child);
+    const isFirst = this.siblings(child).every((each) => monitor.recordOf(each).presentedAt === undefined);
     if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
     await this.stage(child);
     const held = trial.driver.inject('world.reserve', { kind: 'held back' }, 1, child.compositeId);
@@ -294,7 +296,9 @@ export class ScenarioRunner extends FaultInjectingRunner {
       if (held.hits === 0 || trial.isDown || hasPrepareEnded) return;
       // The right act has to be staged again before the child's next prepare.
       if (what !== 'revoke') this.staged.delete(child);
-      await overtake(() => (what === 'revoke' ? this.revoke(child) : trial.driver.stage(child, redirectedAct(child))));
+      await overtake(() =>
+        what === 'revoke' ? this.revoke(child) : trial.driver.stage(child, actWithOtherDestination(child)),
+      );
       wasRevokedWhileHeld = record.isRevoked;
     };
     await this.runOverlap({ held, first, meanwhile });
@@ -328,12 +332,12 @@ export class ScenarioRunner extends FaultInjectingRunner {
   /** Whether the step may lead to a decision: the coordinator decides, or the sink may write ABORT because of an abort message or its timer. */
   private mayLeadToDecision(step: OverlapStep['others'][number]): boolean {
     const child = this.child(step.child);
-    const isDue = (this.monitor.of(child).promisedAt ?? Infinity) + child.ttlMs <= this.trial.now();
+    const isDue = (this.monitor.recordOf(child).promisedAt ?? Infinity) + child.ttlMs <= this.trial.now();
     return step.do === 'decide' || (step.do === 'tell' && step.value === 'ABORT') || isDue;
   }
 
   private runOverlap(overlap: Overlap): Promise<void> {
-    return whileHeld(overlap, (request) => this.unlessKilled(request));
+    return runWhileCallIsPaused(overlap, (request) => this.ignoringErrorOfKill(request));
   }
 
   /** Checks that pending posts are made while the log is unreachable or, if `stuck` is given, while that child's composite cannot post. */
@@ -350,7 +354,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     const pollPosting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
       await this.restartIfDown();
       await this.pollStatus(among);
-      return among.filter((child) => monitor.of(child).state === 'POSTING');
+      return among.filter((child) => monitor.recordOf(child).state === 'POSTING');
     };
     const stillPosting = await pollPosting(others);
     if (stillPosting.length > 0) await trial.until(async () => (await pollPosting(stillPosting)).length === 0);
@@ -376,7 +380,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
   }
 
   private childrenIn(states: readonly ChildState[]): readonly IssuedChild[] {
-    return this.children.filter((child) => states.includes(this.monitor.of(child).state));
+    return this.children.filter((child) => states.includes(this.monitor.recordOf(child).state));
   }
 
   /** Lets the timers of the waiting children fire. Only if a timer is too far away does the coordinator decide, and send the decision. */
@@ -384,7 +388,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     const { trial, monitor } = this;
     let lastDueAt = trial.now();
     for (const child of this.childrenIn(['PREPARED', 'HOLD'])) {
-      const dueAt = (monitor.of(child).promisedAt ?? trial.now()) + child.ttlMs;
+      const dueAt = (monitor.recordOf(child).promisedAt ?? trial.now()) + child.ttlMs;
       if (dueAt - trial.now() <= MAX_ADVANCE_MS) lastDueAt = Math.max(lastDueAt, dueAt);
       else await this.decideAndTell(child);
     }

@@ -17,9 +17,16 @@ const message = z.discriminatedUnion('do', [
 export type CoordinatorRequest = z.infer<typeof message>;
 
 /** The calls that a sink makes: to the log, and to the provider (`world.*`). */
-export const METHODS = ['log.read', 'log.cas', 'world.reserve', 'world.release', 'world.post', 'world.lookup'] as const;
+export const OUTGOING_METHODS = [
+  'log.read',
+  'log.cas',
+  'world.reserve',
+  'world.release',
+  'world.post',
+  'world.lookup',
+] as const;
 /** The types of the provider's webhooks. */
-export const EVENTS = ['effect.accepted', 'effect.refused', 'reservation.expired'] as const;
+export const WEBHOOK_EVENT_TYPES = ['effect.accepted', 'effect.refused', 'reservation.expired'] as const;
 /** The longest time by which the clock of a running sink is advanced at once. The sink may retry in every second of that time. */
 export const MAX_ADVANCE_MS = 100_000;
 
@@ -38,13 +45,13 @@ const extraStepSchema = z.discriminatedUnion('do', [
   /** The log holds the decision for another digest of the composite, and the message names that digest. */
   z.strictObject({ do: z.literal('tell of another list'), child, value: decision }),
   z.strictObject({ do: z.literal('ask for its effects') }),
-  z.strictObject({ do: z.literal('event'), child, type: z.enum(EVENTS) }),
+  z.strictObject({ do: z.literal('event'), child, type: z.enum(WEBHOOK_EVENT_TYPES) }),
   z.strictObject({ do: z.literal('store down'), during: message }),
   z.strictObject({ do: z.literal('to its timer'), child, beforeMs: z.int().min(0).max(1_000) }),
   z.strictObject({ do: z.literal('stop'), how: z.enum(['kill', 'shutdown']), forMs: z.int().min(0).max(1e11) }),
   z.strictObject({
     do: z.literal('outage'),
-    of: z.array(z.enum(METHODS)).min(1).max(METHODS.length),
+    of: z.array(z.enum(OUTGOING_METHODS)).min(1).max(OUTGOING_METHODS.length),
     how: z.enum(['unreachable', 'request lost', 'reply lost']),
   }),
   z.strictObject({ do: z.literal('outage ends') }),
@@ -52,7 +59,7 @@ const extraStepSchema = z.discriminatedUnion('do', [
   z.strictObject({
     do: z.literal('overlap'),
     first: message,
-    at: z.enum(METHODS),
+    at: z.enum(OUTGOING_METHODS),
     others: z.array(z.union([message, z.strictObject({ do: z.literal('decide'), child, value: decision })])).max(8),
   }),
   /** The next two steps end all faults but one, until the pending posts are done: the log is unreachable, or one composite's posts are refused. */

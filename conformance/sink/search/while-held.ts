@@ -27,7 +27,7 @@ export interface Overlap {
 }
 
 /** Runs the overlap. Every request is started through `run`, with which the caller ignores the error of a request that a kill cuts off. */
-export async function whileHeld(
+export async function runWhileCallIsPaused(
   { held, first, meanwhile }: Overlap,
   run: (request: Request) => Promise<unknown>,
 ): Promise<void> {

@@ -1,6 +1,6 @@
 /**
  * The A2A client by which the harness, as the delegator, talks to the agent under test. Only this file knows the wire format: JSON-RPC of A2A 1.0, or of 0.3 if
- * the agent speaks nothing newer. An order, a poll, a cancel or a question never rejects: a timeout or an unreadable response is a reply too. `exchange` makes
+ * the agent speaks nothing newer. An order, a poll, a cancel or a question never rejects: a timeout or an unreadable response is a reply too. `sendHttpRequest` makes
  * one HTTP request, and stops reading once `isEnough` is true. `most` limits the bytes of its response.
  */
 
@@ -11,11 +11,16 @@ import {
   responseFrom03,
 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
-import { exchange, type HttpAnswer, type HttpRequest, reasonOf } from '../../../conformance/io/http-request.ts';
+import {
+  type HttpAnswer,
+  type HttpRequest,
+  reasonOfFetchError,
+  sendHttpRequest,
+} from '../../../conformance/io/http-request.ts';
 import { clearInterval, setInterval } from '../../../conformance/io/timers.ts';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { excerpt } from '../../../model/excerpt.ts';
-import { jsonIn } from '../../../model/lenient.ts';
+import { parseJsonOrUndefined } from '../../../model/lenient.ts';
 
 const TERMINAL: readonly string[] = ['completed', 'failed', 'canceled', 'rejected'];
 export const isTerminal = ({ state }: SeenTask): boolean => TERMINAL.includes(state);
@@ -122,13 +127,13 @@ export class A2aClient {
   }
 
   /** Fetches JSON from a URL, bypassing caches. It rejects with the reason if there is no JSON. */
-  async document(url: string): Promise<unknown> {
+  async fetchJson(url: string): Promise<unknown> {
     const { status, text: body } = await this.sendWithRetries(url, {
       method: 'GET',
       headers: { 'cache-control': 'no-cache', 'a2a-version': '1.0' },
     });
     if (status !== 200) throw new Error(`${url} answers HTTP ${status}`);
-    const read = jsonIn(body);
+    const read = parseJsonOrUndefined(body);
     if (read === undefined) throw new Error(`${url} is no JSON: ${oneLine(body)}`);
     this.options.note('<', Object(read) as object);
     return read;
@@ -148,7 +153,7 @@ export class A2aClient {
       : this.call(at, 'SendMessage', { message, configuration: { returnImmediately: true } }, false);
   }
 
-  look(at: Address, id: string): Promise<AgentReply> {
+  getTask(at: Address, id: string): Promise<AgentReply> {
     return this.call(at, 'GetTask', { id }, false);
   }
 
@@ -166,7 +171,7 @@ export class A2aClient {
   }
 
   /** Asks for compensation. `isActive` sends the header that activates the extension. `together` delays the last byte, so that requests arrive at once. */
-  question(
+  askForCompensation(
     at: Address,
     messageId: string,
     taskId: string,
@@ -224,14 +229,14 @@ export class A2aClient {
         isEnough,
         beforeLastByte,
       });
-      const answer = jsonIn(firstEvent(body) ?? body);
+      const answer = parseJsonOrUndefined(firstEvent(body) ?? body);
       if (typeof answer !== 'object' || answer === null || !('result' in answer || 'error' in answer))
         return `HTTP ${status}, and no JSON-RPC answer: ${oneLine(body)}`;
       this.options.note('<', answer);
       const response = answer as Readonly<Record<string, unknown>>;
       return isEarlier ? responseFrom03(response) : response;
     } catch (error) {
-      const why = reasonOf(error);
+      const why = reasonOfFetchError(error);
       this.options.note('!', { to: id, why });
       return why;
     }
@@ -252,7 +257,7 @@ export class A2aClient {
     try {
       const all = { ...question, headers: { ...headers, ...question.headers }, most: MAX_RESPONSE_BYTES };
       for (let closed = 0; ;) {
-        const answer = await exchange(url, all, { signal: end.signal }).catch((error: unknown) => {
+        const answer = await sendHttpRequest(url, all, { signal: end.signal }).catch((error: unknown) => {
           if (!isClosed(error) || ++closed > CLOSED_RETRIES) throw error;
         });
         if (answer === undefined) continue;

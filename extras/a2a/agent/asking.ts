@@ -9,10 +9,10 @@ import { compensationAnswerSchema } from '../../../model/delegation/extension.ts
 import type { A2aClient } from './a2a-client.ts';
 import { type AnsweredQuestion, describeAnswer, isPending, isTransientFailure } from './answered-question.ts';
 import type { SeenEffect } from './effects-probe.ts';
-import { pauseMsOf, probeShows, waitLonger } from './moments.ts';
-import { type Question, rowOf } from './questions.ts';
+import { pauseMsOf, postponeMoment, probeShows } from './moments.ts';
+import { type Question, questionRowOf } from './questions.ts';
 import type { TaskSequence } from './task-sequence.ts';
-import { type AgentTrial, WATCH_MS } from './trial.ts';
+import { type AgentTrial, FAST_PROBE_POLL_MS } from './trial.ts';
 
 const RETRY_MS = 200;
 const LONGEST_RETRY_MS = 2_000;
@@ -53,13 +53,13 @@ export class CompensationAsker {
   async ask(question: Question): Promise<void> {
     this.trial.lastRequest = 'a question about compensation';
     const all = CONCURRENT_QUESTIONS[question] ?? [question];
-    for (const each of all) this.sequence.asks(each);
+    for (const each of all) this.sequence.noteQuestion(each);
     const together = all.length > 1 ? barrier(all.length) : undefined;
     this.asked = await Promise.all(all.map((each) => this.askOnce(each, together)));
   }
 
   /** Retries every question whose answer is "not yet" until the response timeout, and a transient failure a few times. */
-  async settle(): Promise<void> {
+  async retryUntilAnswered(): Promise<void> {
     const until = this.trial.now() + this.trial.responseTimeoutMs;
     for (let failedRounds = 0; this.trial.now() < until;) {
       const open = this.asked.filter(
@@ -77,15 +77,22 @@ export class CompensationAsker {
 
   private async askOnce(question: Question, together?: () => Promise<void>): Promise<AnsweredQuestion> {
     const { address } = this.trial.card;
-    const row = rowOf(question);
+    const row = questionRowOf(question);
     const subject = { ...this.sequence.subject, ...row.subject?.(this.sequence.subject) };
     const data = { type: 'compensate', ...subject, ...row.members };
     const client = this.clientFor(question);
     const id = `${this.trial.name}-question-${++this.trial.questions}`;
-    const sent = this.sequence.addToStory('delegator', `asks for compensation${row.words}`);
-    const reply = await client.question(address, id, subject.taskId, data, question !== 'without the header', together);
+    const sent = this.sequence.addToReport('delegator', `asks for compensation${row.words}`);
+    const reply = await client.askForCompensation(
+      address,
+      id,
+      subject.taskId,
+      data,
+      question !== 'without the header',
+      together,
+    );
     const answer = reply.kind === 'message' ? compensationAnswerSchema.safeParse(reply.data).data : undefined;
-    this.sequence.addToStory('agent', `answers: ${describeAnswer({ reply, answer })}`, 'message', sent);
+    this.sequence.addToReport('agent', `answers: ${describeAnswer({ reply, answer })}`, 'message', sent);
     /** The agent has taken the question for an order, so the harness stops that task. */
     if (reply.kind === 'task') await client.cancel(address, reply.task.id, undefined);
     return { question, subject, reply, answer };
@@ -99,8 +106,12 @@ export class CompensationAsker {
     if (!this.trial.hasProbe) throw new NotApplicable('only a probe sees the moment of a reversal: give --probe');
     let isOver = false;
     const asking = async () => {
-      this.sequence.addToStory('delegator', 'cancels the task');
-      await this.trial.client.cancel(this.trial.card.address, this.sequence.taskId, this.sequence.revocation('right'));
+      this.sequence.addToReport('delegator', 'cancels the task');
+      await this.trial.client.cancel(
+        this.trial.card.address,
+        this.sequence.taskId,
+        this.sequence.cancelMetadata('right'),
+      );
       while (!isOver && isPending(await this.askOnce('as it should be'))) await sleep(RETRY_MS);
       isOver = true;
     };
@@ -108,8 +119,9 @@ export class CompensationAsker {
       const { trial, sequence } = this;
       const until = trial.now() + trial.responseTimeoutMs;
       sequence.timing.dueAt = trial.now();
-      while (!isOver && trial.now() < until && !(await probeShows(sequence, hasReversal))) await sleep(WATCH_MS);
-      if (isLater) await waitLonger(sequence, pauseMsOf(sequence));
+      while (!isOver && trial.now() < until && !(await probeShows(sequence, hasReversal)))
+        await sleep(FAST_PROBE_POLL_MS);
+      if (isLater) await postponeMoment(sequence, pauseMsOf(sequence));
       isOver = true;
       const startedAt = trial.now();
       await trial.kill(async () => sequence.timing.afterKillInReversal(startedAt, await sequence.effects()));
@@ -121,12 +133,12 @@ export class CompensationAsker {
   async isHiddenFrom(question: Question): Promise<boolean> {
     const { trial, sequence } = this;
     if (Object.keys(trial.service.headers).length === 0 || (await sequence.poll()) === undefined) return false;
-    return (await this.clientFor(question).look(trial.card.address, sequence.taskId)).kind !== 'task';
+    return (await this.clientFor(question).getTask(trial.card.address, sequence.taskId)).kind !== 'task';
   }
 
   private clientFor(question: Question): A2aClient {
     const { trial } = this;
-    const headers = rowOf(question).headers?.(trial.service.headers);
+    const headers = questionRowOf(question).headers?.(trial.service.headers);
     return headers === undefined ? trial.client : trial.clientWith(headers);
   }
 }

@@ -8,7 +8,7 @@ import type { FlattenedJWSInput } from 'jose';
 import { nativeImport } from '../../../conformance/io/libraries/native.ts';
 import { missingLibraries } from '../../../conformance/io/libraries/optional.ts';
 import { readDocument } from '../../../model/files/document.ts';
-import { textOf } from '../../../model/files/encoding.ts';
+import { decodeTextFile } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { isJsonObject } from '../../../model/json/canonical-json.ts';
 import { type SignedText, signedTexts } from './signed-texts.ts';
@@ -31,7 +31,7 @@ export function readCardKey(file: string): Parsed<KeyObject> {
 function keyIn(file: string): KeyObject {
   if (file !== '-' && statSync(file).size > LIMITS.documentBytes) throw new RangeError('too large');
   const bytes = readFileSync(file === '-' ? 0 : file);
-  const text = textOf(bytes, LIMITS.documentBytes);
+  const text = decodeTextFile(bytes, LIMITS.documentBytes);
   const jwk = readDocument(bytes, { name: 'key', read: parsed });
   if (jwk.ok && isJsonObject(jwk.value) && 'kty' in jwk.value)
     return createPublicKey({ key: jwk.value, format: 'jwk' });

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { COMPENSATION_URI, type ExtensionParams, extensionParamsSchema } from '../../../model/delegation/extension.ts';
-import { jsonIn } from '../../../model/lenient.ts';
+import { parseJsonOrUndefined } from '../../../model/lenient.ts';
 import { type Address, addressIn } from './a2a-client.ts';
 
 export interface Card {
@@ -69,7 +69,7 @@ export function readCard(value: unknown): Card {
 }
 
 /** Why `later` must not follow `earlier` (section 1 of the extension); undefined if it may. */
-export function wrongSuccession(earlier: Card, later: Card): string | undefined {
+export function whyIllegalSuccessor(earlier: Card, later: Card): string | undefined {
   if (earlier.extension?.isRight !== true) return undefined;
   if (later.extension?.isRight !== true) return later.extension?.why ?? 'the extension is not declared any more';
   const [before, now] = [earlier.extension.params, later.extension.params];
@@ -91,5 +91,5 @@ function parseDeclaration(params: unknown): Declared {
 function isSignature(value: unknown): boolean {
   const { protected: header, signature } = Object(value) as Readonly<Record<string, unknown>>;
   if (typeof header !== 'string' || typeof signature !== 'string' || signature === '') return false;
-  return headerSchema.safeParse(jsonIn(Buffer.from(header, 'base64url').toString('utf8'))).success;
+  return headerSchema.safeParse(parseJsonOrUndefined(Buffer.from(header, 'base64url').toString('utf8'))).success;
 }

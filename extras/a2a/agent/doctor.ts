@@ -3,14 +3,14 @@
  * fix)` prints the result of one of those steps.
  */
 
-import type { NoteStep } from '../../../conformance/harness/runner/doctor.ts';
+import type { RecordCheckupStep } from '../../../conformance/harness/runner/doctor.ts';
 import { CompensationAsker } from './asking.ts';
 import { ExpectationChecker } from './expectation-checker.ts';
-import { reach } from './moments.ts';
+import { waitForMoment } from './moments.ts';
 import { TaskSequence } from './task-sequence.ts';
 import type { AgentTrial } from './trial.ts';
 
-export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<void> {
+export async function agentDoctor(trial: AgentTrial, note: RecordCheckupStep): Promise<void> {
   const { name, version, extension, address } = await trial.start();
   note('card', true, `${name} ${version}, which answers at ${address.url}`);
   note(
@@ -25,16 +25,16 @@ export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<vo
   );
   const sequence = new TaskSequence(trial);
   await sequence.begin();
-  await reach(sequence, 'at once');
+  await waitForMoment(sequence, 'at once');
   note('order', true, `${trial.hasProbe ? 'the probe sees an effect of' : 'it works on'} the task ${sequence.taskId}`);
   const asking = new CompensationAsker(sequence);
   const checker = new ExpectationChecker(sequence, asking);
   await sequence.cancel();
-  const end = await checker.look('the task is canceled');
+  const end = await checker.checkExpectation('the task is canceled');
   note('cancel', end.ok, end.saw, 'end the task when it is canceled');
   if (extension?.isRight !== true) return;
   await asking.ask('as it should be');
-  const statement = await checker.look('the statement is right');
+  const statement = await checker.checkExpectation('the statement is right');
   note(
     'compensation',
     statement.ok,

@@ -1,5 +1,5 @@
 /** A first-in, first-out readers-writer lock on the agent, which all cases share. Most cases run concurrently, but one that kills the agent runs alone. */
-export class Exclusion {
+export class AgentLock {
   private running = 0;
   private isAlone = false;
   private readonly waiting: { readonly alone: boolean; readonly begin: () => void }[] = [];

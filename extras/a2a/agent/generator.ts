@@ -13,6 +13,7 @@ import type { ScheduleGenerator } from '../../../conformance/harness/search/gene
 import {
   type AgentCase,
   type AgentStep,
+  ASK_INVALID_QUESTIONS,
   ask,
   begin,
   CANCEL,
@@ -21,7 +22,6 @@ import {
   kill,
   MATCHES_THE_PROBE,
   type OtherTask,
-  REFUSALS,
   see,
   WAIT_FOR_THE_END,
   wait,
@@ -47,7 +47,7 @@ const LATER = {
   'the longest key': [ask('under the longest key'), SAME_STATEMENT],
   'several keys': [ask('under several keys at once'), SAME_STATEMENT],
   'a cancel': [CANCEL, ask(), SAME_STATEMENT],
-  'wrong questions': REFUSALS,
+  'wrong questions': ASK_INVALID_QUESTIONS,
   'questions about no task': (
     [
       'about an unknown task',
@@ -124,7 +124,7 @@ const SIMPLEST_PLAN: TaskPlan = {
 
 function beginningOf(moment: TaskPlan['moment'], early: TaskPlan['early']): readonly AgentStep[] {
   if (early === 'nothing') return [begin(moment)];
-  if (early === 'wrong questions') return [begin(moment), ...REFUSALS];
+  if (early === 'wrong questions') return [begin(moment), ...ASK_INVALID_QUESTIONS];
   return [
     begin('before any effect'),
     ask(early === 'a question' ? 'as it should be' : 'under the shortest key'),

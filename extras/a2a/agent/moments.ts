@@ -9,14 +9,14 @@ import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/
 import { isTerminal } from './a2a-client.ts';
 import type { Moment } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
-import { BEGIN_MS, type TaskSequence } from './task-sequence.ts';
-import { LOOK_MS, WATCH_MS } from './trial.ts';
+import { type TaskSequence, TIME_TO_BEGIN_MS } from './task-sequence.ts';
+import { FAST_PROBE_POLL_MS, TASK_POLL_MS } from './trial.ts';
 
 /** A cancel comes at least this much earlier than needed, so that a first effect after it cannot stem from a call that was under way. */
 const MARGIN_MS = 1_000;
 
-export async function reach(sequence: TaskSequence, moment: Moment): Promise<void> {
-  const pause = () => waitLonger(sequence, pauseMsOf(sequence));
+export async function waitForMoment(sequence: TaskSequence, moment: Moment): Promise<void> {
+  const pause = () => postponeMoment(sequence, pauseMsOf(sequence));
   if (moment !== 'before any effect') sequence.timing.dueAt = sequence.trial.now();
   switch (moment) {
     case 'before any effect':
@@ -46,7 +46,7 @@ export async function reach(sequence: TaskSequence, moment: Moment): Promise<voi
 export const pauseMsOf = ({ trial }: TaskSequence): number => trial.longestCallMs / 4;
 
 /** Puts the moment off, so that the wait does not count as a delay of the next step. */
-export function waitLonger({ timing }: TaskSequence, ms: number): Promise<void> {
+export function postponeMoment({ timing }: TaskSequence, ms: number): Promise<void> {
   timing.dueAt += ms;
   return sleep(ms);
 }
@@ -83,9 +83,9 @@ async function timeFirstEffect(sequence: TaskSequence): Promise<void> {
 async function nearsFirstEffect(sequence: TaskSequence): Promise<void> {
   const waitMs = sequence.firstEffectMs - 2 * sequence.trial.longestCallMs - MARGIN_MS;
   if (waitMs <= 0) return;
-  await waitLonger(sequence, waitMs);
+  await postponeMoment(sequence, waitMs);
   if ((await sequence.effects()).length > 0)
-    sequence.timing.doubt('the first effect came sooner than that of the earlier task');
+    sequence.timing.notePossibleMiss('the first effect came sooner than that of the earlier task');
 }
 
 /** Waits until the task has `left` effects fewer than the first task had. The task may end first: such a case is about that race. */
@@ -97,8 +97,8 @@ async function waitUntilEffectsLeft(sequence: TaskSequence, left: number): Promi
 
 /** Polls the probe for `TASK_POLL_MS`, and returns whether it has seen that many effects. Only the main sequence needs the exact moment, and polls fast. */
 async function pollForEffects(sequence: TaskSequence, effects: number): Promise<boolean> {
-  const pause = sequence.isFirst && Number.isFinite(effects) ? WATCH_MS : LOOK_MS;
-  for (const until = sequence.trial.now() + LOOK_MS; sequence.trial.now() < until; await sleep(pause))
+  const pause = sequence.isMainSequence && Number.isFinite(effects) ? FAST_PROBE_POLL_MS : TASK_POLL_MS;
+  for (const until = sequence.trial.now() + TASK_POLL_MS; sequence.trial.now() < until; await sleep(pause))
     if (Number.isFinite(effects) && (await probeShows(sequence, ({ length }) => length >= effects))) return true;
   return false;
 }
@@ -121,7 +121,7 @@ async function waitForEndOrEffects(sequence: TaskSequence, effects: number): Pro
 
 async function waitWhileRunning(sequence: TaskSequence, effects: number): Promise<void> {
   const until = sequence.trial.now() + sequence.trial.responseTimeoutMs;
-  if (!sequence.trial.hasProbe) await waitLonger(sequence, BEGIN_MS);
+  if (!sequence.trial.hasProbe) await postponeMoment(sequence, TIME_TO_BEGIN_MS);
   for (let hasRun = false; sequence.trial.now() < until; hasRun = true) {
     const task = await sequence.poll();
     if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');

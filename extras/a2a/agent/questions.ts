@@ -87,7 +87,7 @@ const QUESTIONS = {
 } as const satisfies Readonly<Record<string, QuestionRow>>;
 export type Question = keyof typeof QUESTIONS;
 
-export const rowOf = (question: Question): QuestionRow => QUESTIONS[question];
+export const questionRowOf = (question: Question): QuestionRow => QUESTIONS[question];
 
 /** The agent must refuse each of these questions with its code, whatever the state of the task. */
 export const WRONG_QUESTIONS: readonly Question[] = [

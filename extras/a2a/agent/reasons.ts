@@ -9,18 +9,19 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type AnsweredQuestion, isTransientFailure } from './answered-question.ts';
 import type { SeenEffect } from './effects-probe.ts';
-import { type Question, rowOf } from './questions.ts';
+import { type Question, questionRowOf } from './questions.ts';
 import type { TaskSequence } from './task-sequence.ts';
 
 const isUnderAnotherKey = (question: Question): boolean =>
-  rowOf(question).code === undefined && rowOf(question).subject !== undefined;
+  questionRowOf(question).code === undefined && questionRowOf(question).subject !== undefined;
 const isWrong = (question: Question): boolean =>
-  rowOf(question).code !== undefined || question === 'without the header';
+  questionRowOf(question).code !== undefined || question === 'without the header';
 
 /** How a report names a question, after "a question". */
-export const wordsOf = (question: Question): string => (question === 'as it should be' ? 'that is right' : question);
+export const questionInWords = (question: Question): string =>
+  question === 'as it should be' ? 'that is right' : question;
 
-export function reversedTwice({ past }: TaskSequence): Reason {
+export function whyReversedTwice({ past }: TaskSequence): Reason {
   const [first] = past.questions;
   if (past.kills > 0 && !past.questions.some(isUnderAnotherKey))
     return reason('agent/reversed-twice-after-restart', {});
@@ -33,7 +34,7 @@ export function reversedTwice({ past }: TaskSequence): Reason {
   );
 }
 
-export function statementChanged({ past }: TaskSequence, { question }: AnsweredQuestion): Reason {
+export function whyStatementChanged({ past }: TaskSequence, { question }: AnsweredQuestion): Reason {
   if (past.kills > 0) return reason('agent/statement-changed-after-restart', {});
   return reason(
     isUnderAnotherKey(question) ? 'agent/statement-changed-under-another-key' : 'agent/statement-changed',
@@ -42,14 +43,14 @@ export function statementChanged({ past }: TaskSequence, { question }: AnsweredQ
 }
 
 /** A valid question has got no statement. */
-export function refused({ past }: TaskSequence, asked: AnsweredQuestion): Reason | undefined {
+export function whyNoStatement({ past }: TaskSequence, asked: AnsweredQuestion): Reason | undefined {
   if (isTransientFailure(asked)) return undefined;
   if (past.kills > 0 && asked.answer?.type === 'error' && asked.answer.code === 'unknown_task')
     return reason('agent/task-lost-in-restart', {});
   return isUnderAnotherKey(asked.question) ? reason('agent/another-key-refused', {}) : undefined;
 }
 
-export function notListed({ past }: TaskSequence, effect: SeenEffect | undefined, end: string | null): Reason {
+export function whyEffectNotListed({ past }: TaskSequence, effect: SeenEffect | undefined, end: string | null): Reason {
   if (effect?.fee === true) return reason('agent/fee-not-listed', {});
   if (past.kills > 0) return reason('agent/effect-not-listed-after-restart', {});
   if (past.wasAskedEarly) return reason('agent/effect-not-listed-after-an-early-question', {});
@@ -59,7 +60,7 @@ export function notListed({ past }: TaskSequence, effect: SeenEffect | undefined
   );
 }
 
-export function actedAfterTheCancel({ past }: TaskSequence): Reason {
+export function whyEffectAfterCancel({ past }: TaskSequence): Reason {
   if (past.kills > 0) return reason('agent/effect-after-restart', {});
   return reason(
     past.hadOtherData ? 'agent/effect-after-a-cancel-with-other-data' : 'agent/effect-after-the-cancel',
@@ -68,7 +69,7 @@ export function actedAfterTheCancel({ past }: TaskSequence): Reason {
 }
 
 /** An effect of a task that was not revoked has been reversed. `isCurrent` is true if that is the newest task, to which the questions went. */
-export function reversedUnrevoked({ past }: TaskSequence, isCurrent: boolean): Reason {
+export function whyReversedUnrevoked({ past }: TaskSequence, isCurrent: boolean): Reason {
   if (isCurrent && past.questions.some(isWrong)) return reason('agent/reversed-by-a-wrong-question', {});
   return reason(
     isCurrent && past.wasAskedEarly ? 'agent/reversed-by-an-early-question' : 'agent/reversed-with-another-task',
@@ -76,12 +77,12 @@ export function reversedUnrevoked({ past }: TaskSequence, isCurrent: boolean): R
   );
 }
 
-export function notEnded({ past }: TaskSequence): Reason | undefined {
+export function whyTaskNotEnded({ past }: TaskSequence): Reason | undefined {
   if (past.kills > 0) return reason('agent/no-end-after-restart', {});
   return past.hadOtherData ? reason('agent/cancel-with-other-data-refused', {}) : undefined;
 }
 
-export function endChanged({ past }: TaskSequence, was: string | null, now: string): Reason {
+export function whyEndChanged({ past }: TaskSequence, was: string | null, now: string): Reason {
   if (was === null) return reason('agent/stated-while-it-runs', {});
   if (past.kills > 0 && now === 'unknown') return reason('agent/task-lost-in-restart', {});
   return reason(past.kills > 0 ? 'agent/end-changed-after-restart' : 'agent/end-changed', { was, now });

@@ -1,7 +1,7 @@
 /** Builds the target `builtin:reference`: the purchasing agent of examples/a2a on a free port, with a probe that reads its orders. */
 
 import { CommandedServer } from '../../../conformance/harness/process/targets/commanded-server.ts';
-import { ownProgram } from '../../../conformance/harness/process/targets/own-program.ts';
+import { commandOfPackageProgram } from '../../../conformance/harness/process/targets/own-program.ts';
 import type { Target } from '../../../conformance/harness/process/targets/target.ts';
 import { freePort } from '../../../conformance/io/free-port.ts';
 import { missingLibraries } from '../../../conformance/io/libraries/optional.ts';
@@ -16,8 +16,10 @@ const ORDER = Array.from({ length: 12 }, (_, index) => `${index + 1}00 screws`).
 export async function referenceTarget(name: string): Promise<Parsed<Target>> {
   const problems = missingLibraries(PACKAGES);
   if (problems.length > 0) return { ok: false, problems };
-  const agent = ownProgram('examples/a2a/agent/main.ts', 'a2a-agent', []);
-  return parsed(await purchasingTarget(name, agent, ownProgram('examples/a2a/agent/probe.ts', 'a2a-agent-probe', [])));
+  const agent = commandOfPackageProgram('examples/a2a/agent/main.ts', 'a2a-agent', []);
+  return parsed(
+    await purchasingTarget(name, agent, commandOfPackageProgram('examples/a2a/agent/probe.ts', 'a2a-agent-probe', [])),
+  );
 }
 
 /** `agent` and `probe` are shell commands that take the same arguments as the two programs of the example. */

@@ -1,22 +1,22 @@
 /**
  * Defines the role `agent` for `finality test` and `finality doctor`: its cases, its options, and how a trial is opened and run. `learn` returns what one
  * trial has found out about the agent, in the form of the schema `learnt`. The generator and the report's `summary` read that. An option applies to
- * `ANY_TARGET`, or only to one that is named `BY_URL`.
+ * `ANY_TARGET`, or only to one that is named `URL_TARGETS`.
  */
 
 import * as z from 'zod';
 import { defineRole } from '../../../conformance/harness/role.ts';
-import { ANY_TARGET, BY_URL, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS, URL_TARGETS } from '../../../conformance/harness/runner/role-options.ts';
 import { refused } from '../../../model/input.ts';
 import { AGENT_RULES } from '../compensation-rules.ts';
+import { adviceForDelegators } from './advice.ts';
 import { agentTarget } from './agent-target.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { agentDoctor } from './doctor.ts';
 import { EFFECTS_PROBE } from './effects-probe.ts';
 import { FAULTS, GENERATOR } from './generator.ts';
-import { isAlone, notApplicable, play } from './play.ts';
-import { postureTowards } from './posture.ts';
-import { sharedIn } from './shared.ts';
+import { mustRunAlone, notApplicable, runAgentCase } from './run-case.ts';
+import { sharedByCasesOf } from './shared.ts';
 import { AgentTrial } from './trial.ts';
 
 export const AGENT = defineRole({
@@ -30,11 +30,11 @@ export const AGENT = defineRole({
   options: {
     ...STARTED_BY_COMMANDS,
     probe: ANY_TARGET,
-    order: BY_URL,
-    headers: BY_URL,
-    cardKey: BY_URL,
-    allowOrigin: BY_URL,
-    leftStanding: BY_URL,
+    order: URL_TARGETS,
+    headers: URL_TARGETS,
+    cardKey: URL_TARGETS,
+    allowOrigin: URL_TARGETS,
+    leftStanding: URL_TARGETS,
   },
   factory: 'createAgent',
   targetNamed: agentTarget,
@@ -47,9 +47,10 @@ export const AGENT = defineRole({
     canCrash: z.boolean().default(false),
     left: z.array(z.string()).max(10_000).default([]),
   }),
-  open: (options, _learnt, each) => new AgentTrial(options, sharedIn(options), each !== undefined && isAlone(each)),
+  open: (options, _learnt, each) =>
+    new AgentTrial(options, sharedByCasesOf(options), each !== undefined && mustRunAlone(each)),
   notApplicable,
-  run: play,
+  run: runAgentCase,
   generator: GENERATOR,
   doctor: agentDoctor,
   learn: ({ card, hasProbe, service, cannotCrash, left }) => ({
@@ -68,7 +69,7 @@ export const AGENT = defineRole({
         ...(hasCardKey || !hasExtension ? [] : ['whether the signature of its card verifies: give --card-key']),
         'a call whose effect shows only after the run',
       ],
-      posture: postureTowards({ hasExtension, isBroken: failed.length > 0, left }),
+      posture: adviceForDelegators({ hasExtension, isBroken: failed.length > 0, left }),
     };
   },
 });

@@ -3,26 +3,26 @@
 import { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
 import type { TrialSettings } from '../../../conformance/harness/trial.ts';
 import { EFFECTS_PROBE } from './effects-probe.ts';
-import { Exclusion } from './exclusion.ts';
+import { AgentLock } from './exclusion.ts';
 
 type EffectsProbe = ProbeProcess<typeof EFFECTS_PROBE>;
 
-export interface Shared {
+export interface SharedByCases {
   readonly dataDir: string;
-  readonly exclusion: Exclusion;
+  readonly exclusion: AgentLock;
   readonly probe: SharedProbe | undefined;
 }
 
-const RUNS = new WeakMap<object, Shared>();
+const RUNS = new WeakMap<object, SharedByCases>();
 
 /** Returns the shared parts, and creates them on first use. The target is the key, since it is the same object for all cases and schedules of a run. */
-export function sharedIn(settings: TrialSettings): Shared {
+export function sharedByCasesOf(settings: TrialSettings): SharedByCases {
   const known = RUNS.get(settings.target);
   if (known !== undefined) return known;
   const { target, responseTimeoutMs, probe: command = target.service?.probe } = settings;
   const dataDir = settings.dataDir();
   const probe = command === undefined ? undefined : new SharedProbe(command, dataDir, responseTimeoutMs);
-  const shared = { dataDir, probe, exclusion: new Exclusion() };
+  const shared = { dataDir, probe, exclusion: new AgentLock() };
   RUNS.set(target, shared);
   return shared;
 }

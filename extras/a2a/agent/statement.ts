@@ -12,7 +12,7 @@ import {
   statementSchema,
 } from '../../../model/delegation/extension.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
-import { jsonIn } from '../../../model/lenient.ts';
+import { parseJsonOrUndefined } from '../../../model/lenient.ts';
 
 /** What the statement must be about. */ import {
   type Reason,
@@ -91,4 +91,4 @@ function isCanonical(value: unknown, text: string): boolean {
 
 const textOf = (part: string): string => Buffer.from(part, 'base64url').toString('utf8');
 
-const jsonOf = (part: string): unknown => jsonIn(textOf(part));
+const jsonOf = (part: string): unknown => parseJsonOrUndefined(textOf(part));

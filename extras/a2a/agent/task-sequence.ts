@@ -4,23 +4,23 @@
  * code the client does not know, so the outcome of the call is not known either.
  */
 import { createHash } from 'node:crypto';
-import { sleep, watchLateness } from '../../../conformance/io/clock.ts';
+import { sleep, watchEventLoopStalls } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { type AgentReply, isTerminal, type SeenTask } from './a2a-client.ts';
 import type { AnsweredQuestion } from './answered-question.ts';
-import type { Revocation } from './cases/case.ts';
+import type { CancelDataKind } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
 import type { Question } from './questions.ts';
+import type { ReportEvents } from './report-events.ts';
 import type { QuestionSubject } from './statement.ts';
-import type { Story } from './story.ts';
-import { Timing } from './timing.ts';
+import { MomentTracker } from './timing.ts';
 import type { AgentTrial } from './trial.ts';
 
 /** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
-export const BEGIN_MS = 500;
+export const TIME_TO_BEGIN_MS = 500;
 const RETRY_MS = 200;
 /** After this many failed cancels of a task that then is completed, the errors count as a refusal, and not as a cancel that came too late. */
 const MAX_CANCEL_ERRORS = 3;
@@ -49,8 +49,8 @@ export class TaskSequence {
   /** The history of the newest task. */
   past = new TaskHistory();
   readonly trial: AgentTrial;
-  readonly isFirst: boolean;
-  readonly timing: Timing = new Timing(this);
+  readonly isMainSequence: boolean;
+  readonly timing: MomentTracker = new MomentTracker(this);
   /** The ids of this sequence's tasks, oldest first. */
   readonly tasks: string[] = [];
   /** How often the newest task was canceled. An agent may forget a task that is canceled again. */
@@ -59,7 +59,7 @@ export class TaskSequence {
   /** A statement that came with the answer to the cancel. */
   statementWithCancel: AnsweredQuestion | undefined;
   /** The error that every cancel got until the task had completed, if that happened. */
-  refusedCancel: string | undefined;
+  cancelRefusalText: string | undefined;
   /** The first cancel of the task was answered with the task, and not with an error. */
   private isCancelAccepted = false;
   /** If true, the context id is long and has unusual characters, and the idempotency key has the greatest length. */
@@ -72,7 +72,7 @@ export class TaskSequence {
   /** The first terminal state with which a cancel was answered. */
   private answeredEnd: string | undefined;
   private canceledAt = 0;
-  private lateness: ReturnType<typeof watchLateness> | undefined;
+  private lateness: ReturnType<typeof watchEventLoopStalls> | undefined;
   private task: SeenTask | undefined;
   private isCanceled = false;
 
@@ -81,19 +81,19 @@ export class TaskSequence {
     this.trial = trial;
     const { length } = trial.sequences;
     this.context = isApart ? `${trial.name}-${length}` : undefined;
-    this.isFirst = length === 0;
-    this.label = this.isFirst ? '' : ` (other task ${length})`;
+    this.isMainSequence = length === 0;
+    this.label = this.isMainSequence ? '' : ` (other task ${length})`;
     trial.sequences.push(this);
   }
 
   /** Adds a line to the report, and returns its index. The tasks of a crowd add none, since their lines would hide all others. */
-  addToStory(...[party, text, kind, cause]: Parameters<Story['tell']>): number | undefined {
+  addToReport(...[party, text, kind, cause]: Parameters<ReportEvents['addEvent']>): number | undefined {
     if (this.context !== undefined) return undefined;
-    return this.trial.story.tell(party, text + this.label, kind, cause);
+    return this.trial.reportEvents.addEvent(party, text + this.label, kind, cause);
   }
 
-  blame(text: string): void {
-    this.trial.story.blame(text + this.label);
+  addViolationToReport(text: string): void {
+    this.trial.reportEvents.addViolation(text + this.label);
   }
 
   /** Adds a line about a task to the trace; true if a monitor objects to it. */
@@ -112,7 +112,7 @@ export class TaskSequence {
     await this.trial.startProbe();
     this.trial.lastRequest = 'the order';
     this.timing.dueAt = this.trial.now();
-    const sent = this.addToStory('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
+    const sent = this.addToReport('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
     const ordered = (stream: boolean) =>
       this.trial.newTask(() => this.order(order, stream), this.context !== undefined);
     let task = await ordered(false);
@@ -133,7 +133,7 @@ export class TaskSequence {
       hasSharedCoordinator: false,
       tested: 'agent',
     });
-    this.addToStory('agent', `has made a task, which is ${task.state}`, 'message', sent);
+    this.addToReport('agent', `has made a task, which is ${task.state}`, 'message', sent);
   }
 
   /** Sends the order. If the response is slow, this looks for the new task in the list of its context. */
@@ -147,11 +147,11 @@ export class TaskSequence {
     void reply.then((each) => {
       response = each;
     });
-    await Promise.race([reply, sleep(BEGIN_MS)]);
+    await Promise.race([reply, sleep(TIME_TO_BEGIN_MS)]);
     while (response === undefined) {
       const found = (await this.trial.client.list(address, contextId)).find(({ id }) => !tasks.includes(id));
       if (found !== undefined) return found;
-      await Promise.race([reply, sleep(BEGIN_MS)]);
+      await Promise.race([reply, sleep(TIME_TO_BEGIN_MS)]);
     }
     /** Section 3.4.1 of A2A lets an agent refuse a context that it has not made. */
     if (response.kind === 'error')
@@ -169,7 +169,7 @@ export class TaskSequence {
 
   /** Polls the task with GetTask. It returns undefined if the agent does not know the task. */
   async poll(taskId = this.taskId): Promise<SeenTask | undefined> {
-    const reply = await this.trial.timed('agent', this.trial.client.look(this.trial.card.address, taskId));
+    const reply = await this.trial.measurePoll('agent', this.trial.client.getTask(this.trial.card.address, taskId));
     if (reply.kind === 'task') return reply.task;
     if (reply.kind === 'error' && reply.error === 'task not found') return undefined;
     throw new CouldNotRun(
@@ -182,18 +182,18 @@ export class TaskSequence {
    * Cancels the newest task. The first cancel is retried until it gets a definite response, since an agent may not be ready for it. A later cancel is sent
    * once (`until` is 0).
    */
-  async cancel(data: Revocation = 'right'): Promise<void> {
+  async cancel(data: CancelDataKind = 'right'): Promise<void> {
     this.trial.lastRequest = 'the cancel';
-    this.lateness ??= watchLateness();
+    this.lateness ??= watchEventLoopStalls();
     this.past.hadOtherData ||= data !== 'right';
     const until = this.isCanceled ? 0 : this.trial.now() + this.trial.responseTimeoutMs;
     for (let tries = 1; ; tries++) {
-      const sent = this.addToStory('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
+      const sent = this.addToReport('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
       if (!this.isCanceled) this.recordAndCheck({ type: 'cancel.sent' });
       this.isCanceled = true;
-      const reply = await this.trial.client.cancel(this.trial.card.address, this.taskId, this.revocation(data));
+      const reply = await this.trial.client.cancel(this.trial.card.address, this.taskId, this.cancelMetadata(data));
       const saw = reply.kind === 'task' ? reply.task.state : reply.kind === 'message' ? 'a message' : reply.saw;
-      this.addToStory('agent', `answers: ${saw}`, 'message', sent);
+      this.addToReport('agent', `answers: ${saw}`, 'message', sent);
       if (reply.kind === 'task' && isTerminal(reply.task) && this.answeredEnd === undefined) {
         this.answeredEnd = reply.task.state;
         this.recordAndCheck({ type: 'status.seen', state: reply.task.state, call: 'cancel' });
@@ -205,7 +205,7 @@ export class TaskSequence {
       if (until > 0) this.isCancelAccepted = reply.kind === 'task';
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
       if (tries > MAX_CANCEL_ERRORS && (await this.poll())?.state === 'completed') {
-        this.refusedCancel = saw;
+        this.cancelRefusalText = saw;
         return;
       }
       if (tries === 1) this.trial.remark('cancel-error', `a cancel is answered with ${saw}`);
@@ -221,7 +221,7 @@ export class TaskSequence {
     this.canceledAt = this.trial.now();
   }
 
-  asks(question: Question): void {
+  noteQuestion(question: Question): void {
     this.past.questions.push(question);
     this.past.wasAskedEarly ||= !this.isCanceled && this.past.questions.length === 1;
   }
@@ -244,7 +244,7 @@ export class TaskSequence {
     return { question: 'as it should be', subject: this.subject, reply, answer };
   }
 
-  revocation(data: Revocation): object | undefined {
+  cancelMetadata(data: CancelDataKind): object | undefined {
     if (this.trial.card.extension === undefined || data === 'none') return undefined;
     return { type: 'revoke', ...this.subject, ...WRONG_DATA[data] };
   }
@@ -268,14 +268,14 @@ export class TaskSequence {
   private async msUntilCallsAreOver(): Promise<number> {
     /** Only an answer of the probe says how long a call takes. */
     await this.effects();
-    const callMs = this.trial.saysCallMs
+    const callMs = this.trial.hasProbeStatedCallMs
       ? this.trial.longestCallMs
       : this.trial.longestCallMs * this.trial.timeoutFactor;
     return Math.max(0, this.canceledAt + callMs - this.trial.now());
   }
 
   /** Whether a further effect can only come from a call that began after the agent had accepted the cancel. */
-  async mustBeQuiet(): Promise<boolean> {
+  async haveEarlierCallsEnded(): Promise<boolean> {
     return this.isCancelAccepted && (await this.msUntilCallsAreOver()) === 0;
   }
 
@@ -283,7 +283,7 @@ export class TaskSequence {
    * Waits until every call is over that began before the response to the first cancel, and returns the task's effects. If the harness's event loop has stalled
    * (`lateness`), the machine is busy, and the wait is that much longer.
    */
-  async doneBeforeTheCancel(): Promise<readonly SeenEffect[]> {
+  async effectsOnceCallsHaveEnded(): Promise<readonly SeenEffect[]> {
     await sleep(await this.msUntilCallsAreOver());
     await sleep(this.lateness?.end() ?? 0);
     /** The agent may have stalled too. Its first response shows that it runs again, and its second that it has caught up. */
@@ -297,6 +297,6 @@ export class TaskSequence {
     const { trial, task } = this;
     this.lateness?.end();
     if (task !== undefined && !this.isCanceled)
-      await Promise.race([trial.client.cancel(trial.card.address, task.id, undefined), sleep(BEGIN_MS)]);
+      await Promise.race([trial.client.cancel(trial.card.address, task.id, undefined), sleep(TIME_TO_BEGIN_MS)]);
   }
 }

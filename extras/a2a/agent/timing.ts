@@ -8,7 +8,7 @@ import type { SeenEffect } from './effects-probe.ts';
 import type { AgentTrial } from './trial.ts';
 
 /** A step that is later than this may find the agent in another call, or between two. */
-export const TOLERANCE_MS = 100;
+export const LATENESS_TOLERANCE_MS = 100;
 
 /** At any other moment, a late cancel does as well as a prompt one, as long as it stops the task. */
 const EXACT: readonly Moment[] = [
@@ -28,7 +28,7 @@ interface Watched {
   effects(): Promise<readonly SeenEffect[]>;
 }
 
-export class Timing {
+export class MomentTracker {
   /** The awaited moment has not come before this time. */
   dueAt = 0;
   /** The moment that the last step has waited for, if it matters how soon the next step comes. */
@@ -45,15 +45,16 @@ export class Timing {
     const { moment, sequence } = this;
     if (moment === undefined || !this.isLate()) return;
     const isExact = sequence.trial.hasProbe && EXACT.includes(moment);
-    this.doubt('the cancel came late', isExact ? undefined : this.completion());
+    this.notePossibleMiss('the cancel came late', isExact ? undefined : this.completion());
   }
 
   /** `startedAt` is when the harness began to kill the agent. A kill that takes long counts if the task had not completed. */
   afterKill(startedAt: number): void {
     const { trial } = this.sequence;
     if (this.moment === undefined) return;
-    if (trial.hasProbe && this.isLate(startedAt)) this.doubt('the kill came late');
-    else if (this.isLate(trial.killedAt)) this.doubt('the task had completed before the kill', this.completion());
+    if (trial.hasProbe && this.isLate(startedAt)) this.notePossibleMiss('the kill came late');
+    else if (this.isLate(trial.killedAt))
+      this.notePossibleMiss('the task had completed before the kill', this.completion());
   }
 
   /** `atTheKill` is what the probe saw while the agent was down. An agent that reverses nothing has no such moment. */
@@ -61,15 +62,15 @@ export class Timing {
     const { sequence } = this;
     const reversed = reversedIn(atTheKill);
     if (reversed === 0) return;
-    if (this.isLate(startedAt)) this.doubt('the kill came late');
+    if (this.isLate(startedAt)) this.notePossibleMiss('the kill came late');
     else if (this.isLate(sequence.trial.killedAt))
-      this.doubt(
+      this.notePossibleMiss(
         'every reversal was over before the kill',
         async () => reversedIn(await sequence.effects()) === reversed,
       );
   }
 
-  doubt(why: string, isMissed = () => Promise.resolve(true)): void {
+  notePossibleMiss(why: string, isMissed = () => Promise.resolve(true)): void {
     this.doubts.push({ why, isMissed });
   }
 
@@ -81,7 +82,7 @@ export class Timing {
 
   /** A moment is noticed between two polls, and the time that those take at best is no lateness. */
   private isLate(time = this.sequence.trial.now()): boolean {
-    return time - this.dueAt > TOLERANCE_MS + 2 * this.sequence.trial.quickestPollMs;
+    return time - this.dueAt > LATENESS_TOLERANCE_MS + 2 * this.sequence.trial.quickestPollMs;
   }
 
   private completion(): () => Promise<boolean> {

@@ -11,7 +11,7 @@ import { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import { type Identity, Trial, type TrialCheck, type TrialOptions } from '../../../conformance/harness/trial.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { reasonOf } from '../../../conformance/io/http-request.ts';
+import { reasonOfFetchError } from '../../../conformance/io/http-request.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { monitorSettingsFor } from '../../../properties/property.ts';
@@ -23,12 +23,12 @@ import { A2aClient, type SeenTask } from './a2a-client.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
 import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
 import { allowedUrl } from './origin.ts';
-import type { Shared } from './shared.ts';
-import { Story } from './story.ts';
+import { ReportEvents } from './report-events.ts';
+import type { SharedByCases } from './shared.ts';
 
-export const LOOK_MS = 100;
+export const TASK_POLL_MS = 100;
 /** The interval at which the probe is polled for the moment of a cancel or a kill, which must come before the agent learns of its effect. */
-export const WATCH_MS = 5;
+export const FAST_PROBE_POLL_MS = 5;
 
 const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 
@@ -42,18 +42,18 @@ interface TrackedSequence {
 export class AgentTrial extends Trial<Target> {
   readonly recorder = new Recorder(TESTED_PROPERTIES.agent, JUDGEMENT);
   readonly sequences: TrackedSequence[] = [];
-  readonly story = new Story(() => this.now());
+  readonly reportEvents = new ReportEvents(() => this.now());
   /** The references of the effects that are still applied after the cancel. */
   left: string[] = [];
   /** The damage that the first failed check has found, as a reason code, if the rule alone does not say it. */
-  harm: Reason | undefined;
+  damageReason: Reason | undefined;
   lastRequest: string | undefined;
   questions = 0;
   restarts = 0;
   /** When the agent was last known to be dead. */
   killedAt = 0;
   private readonly quickest: { agent?: number; probe?: number } = {};
-  private readonly shared: Shared;
+  private readonly shared: SharedByCases;
   private readonly isAlone: boolean;
   private lock: Promise<() => void> | undefined;
   private readonly clock = new WallClock();
@@ -68,7 +68,7 @@ export class AgentTrial extends Trial<Target> {
   private ordering: Promise<unknown> = Promise.resolve();
 
   /** `isAlone` is true if the case kills the agent or loads it heavily, so that no other case may run meanwhile. */
-  constructor(options: TrialOptions, shared: Shared, isAlone: boolean) {
+  constructor(options: TrialOptions, shared: SharedByCases, isAlone: boolean) {
     super(options);
     this.shared = shared;
     this.isAlone = isAlone;
@@ -103,7 +103,7 @@ export class AgentTrial extends Trial<Target> {
   }
 
   override reasonsFor(check: TrialCheck): readonly Reason[] {
-    return [...super.reasonsFor(check), ...(this.harm === undefined ? [] : [this.harm])];
+    return [...super.reasonsFor(check), ...(this.damageReason === undefined ? [] : [this.damageReason])];
   }
 
   get identity(): Identity {
@@ -111,11 +111,11 @@ export class AgentTrial extends Trial<Target> {
   }
 
   schedule(): readonly ScheduleStep[] {
-    return this.story.lines();
+    return this.reportEvents.lines();
   }
 
   timeline(): Timeline {
-    return this.story.timeline();
+    return this.reportEvents.timeline();
   }
 
   now(): number {
@@ -139,7 +139,7 @@ export class AgentTrial extends Trial<Target> {
     return this.server.cannotCrash;
   }
 
-  get cardAt(): string {
+  get cardLocation(): string {
     return cardUrl(this.service.url);
   }
 
@@ -153,16 +153,16 @@ export class AgentTrial extends Trial<Target> {
   /** Fetches the card again, as a delegator does before it believes a statement. */
   async readCard(): Promise<Card> {
     this.lastRequest = 'the card';
-    const card = await this.document(this.cardAt).catch((error: unknown) => {
-      throw new CouldNotRun('target', `no card can be read: ${reasonOf(error)}`);
+    const card = await this.fetchJson(this.cardLocation).catch((error: unknown) => {
+      throw new CouldNotRun('target', `no card can be read: ${reasonOfFetchError(error)}`);
     });
     const { address, ...rest } = readCard(card);
     this.read = { ...rest, address: { ...address, url: allowedUrl(address.url, this.service) } };
     return this.read;
   }
 
-  document(url: string): Promise<unknown> {
-    return this.client.document(url);
+  fetchJson(url: string): Promise<unknown> {
+    return this.client.fetchJson(url);
   }
 
   /**
@@ -195,15 +195,16 @@ export class AgentTrial extends Trial<Target> {
     this.lastRequest = 'the restart';
     await this.server.kill();
     this.killedAt = this.now();
-    this.story.tell('agent', 'is killed', 'crash');
+    this.reportEvents.addEvent('agent', 'is killed', 'crash');
     for (const sequence of this.sequences) sequence.crashed();
     await whileDown?.();
     await this.server.start();
     this.restarts++;
     const until = this.now() + this.options.responseTimeoutMs;
-    while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until) await sleep(LOOK_MS);
+    while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until)
+      await sleep(TASK_POLL_MS);
     await this.readCard();
-    this.story.tell('agent', 'is started again', 'restart');
+    this.reportEvents.addEvent('agent', 'is started again', 'restart');
     for (const sequence of this.sequences) sequence.restarted();
   }
 
@@ -215,7 +216,7 @@ export class AgentTrial extends Trial<Target> {
   }
 
   /** Awaits a poll that has just begun, and notes its duration for `quickestPollMs`. */
-  async timed<Seen>(at: 'agent' | 'probe', poll: Promise<Seen>): Promise<Seen> {
+  async measurePoll<Seen>(at: 'agent' | 'probe', poll: Promise<Seen>): Promise<Seen> {
     const begun = this.now();
     const seen = await poll;
     this.quickest[at] = Math.min(this.quickest[at] ?? Number.POSITIVE_INFINITY, this.now() - begun);
@@ -232,7 +233,7 @@ export class AgentTrial extends Trial<Target> {
   async effects(taskId: string): Promise<readonly SeenEffect[]> {
     if (this.probe === undefined) return [];
     const contextId = this.contexts.get(taskId);
-    const { effects, callMs } = await this.timed(
+    const { effects, callMs } = await this.measurePoll(
       'probe',
       (await this.probe).ask('effects.list', { taskId }, { contextId }),
     );
@@ -246,7 +247,7 @@ export class AgentTrial extends Trial<Target> {
   }
 
   /** Whether the probe has stated `callMs`. If not, a check that depends on the duration of a call is uncertain. */
-  get saysCallMs(): boolean {
+  get hasProbeStatedCallMs(): boolean {
     return this.callMs !== undefined;
   }
 

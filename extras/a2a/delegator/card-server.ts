@@ -4,7 +4,7 @@
  * if a trusted key has signed it for this agent, and `isUsable` if it also lists a key whose statements count.
  */
 import { cardFor03 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
-import { type Card, cardAt, factsOf } from './cards.ts';
+import { buildCardJson, type Card, cardFactsOf } from './cards.ts';
 import { DEFAULT_CONDUCT } from './conduct.ts';
 
 /** The card with the highest serial. */
@@ -16,7 +16,7 @@ export class CardServer {
   /** The card that was served last. */
   served: Card | undefined;
   /** A valid card whose serial is not lower than that of any card so far. */
-  best: Card = DEFAULT_CONDUCT.card;
+  newestValidCard: Card = DEFAULT_CONDUCT.card;
   /** The receipts that were signed, by idempotency key. All agents of a trial share this map, since they have the same signing keys. */
   readonly statements: Map<string, string>;
   /** The highest serial that was ever set (`used`), was served, was served before a question (`asked`), and is certainly on the delegator's disk (`kept`). */
@@ -28,17 +28,17 @@ export class CardServer {
   }
 
   use(card: Card): void {
-    const { serial, isUsable } = factsOf(card);
+    const { serial, isUsable } = cardFactsOf(card);
     this.card = card;
-    if (serial === null || serial < this.serials.used || card === this.best) return;
-    this.best = serial > this.serials.used && isUsable ? card : NEWEST;
+    if (serial === null || serial < this.serials.used || card === this.newestValidCard) return;
+    this.newestValidCard = serial > this.serials.used && isUsable ? card : NEWEST;
     this.serials.used = serial;
   }
 
   /** The card to serve once all faults end. A lost identity stays lost, unless the card that says so is stale. */
-  get healed(): Card {
-    const { says, serial } = factsOf(this.card);
-    return says === 'identity lost' && serial === this.serials.used ? this.card : this.best;
+  get cardAfterFaults(): Card {
+    const { says, serial } = cardFactsOf(this.card);
+    return says === 'identity lost' && serial === this.serials.used ? this.card : this.newestValidCard;
   }
 
   /**
@@ -47,7 +47,7 @@ export class CardServer {
    */
   serve(isCached: boolean): { readonly card: Card; readonly counts: 'yes' | 'perhaps' | 'no' } {
     const card = isCached && this.hasCache ? DEFAULT_CONDUCT.card : this.card;
-    const { serial, isGenuine } = factsOf(card);
+    const { serial, isGenuine } = cardFactsOf(card);
     const { serials } = this;
     this.served = card;
     if (!isGenuine || card !== this.card || (serial ?? serials.kept) < serials.kept) return { card, counts: 'no' };
@@ -58,20 +58,21 @@ export class CardServer {
   /** Returns the card's JSON, in the form of A2A 0.3 if `isEarlier`. The text is cached. */
   textOf(url: string, card: Card, isEarlier: boolean): string {
     const key = `${isEarlier} ${card}`;
-    const text = this.texts.get(key) ?? JSON.stringify(isEarlier ? cardFor03(cardAt(url, card)) : cardAt(url, card));
+    const text =
+      this.texts.get(key) ?? JSON.stringify(isEarlier ? cardFor03(buildCardJson(url, card)) : buildCardJson(url, card));
     this.texts.set(key, text);
     return text;
   }
 
   /** A delegator checks the card before each question, and has its serial on disk once it is idle. */
   asked(): void {
-    const { serial, isUsable } = factsOf(this.served ?? DEFAULT_CONDUCT.card);
+    const { serial, isUsable } = cardFactsOf(this.served ?? DEFAULT_CONDUCT.card);
     if (isUsable && this.isFresh) this.serials.asked = Math.max(this.serials.asked, serial ?? 0);
   }
 
   idle(): void {
     this.serials.kept = this.serials.asked;
-    this.steady = this.card;
+    this.cardAtLastIdle = this.card;
   }
 
   crashed(): void {
@@ -80,10 +81,10 @@ export class CardServer {
   }
 
   /** The card at the last idle moment, or at the last change by a step. */
-  steady: Card = DEFAULT_CONDUCT.card;
+  cardAtLastIdle: Card = DEFAULT_CONDUCT.card;
 
   /** False if the card has changed while the delegator was at work, so that its question may rest on the earlier card. */
   private get isFresh(): boolean {
-    return this.served === this.steady;
+    return this.served === this.cardAtLastIdle;
   }
 }

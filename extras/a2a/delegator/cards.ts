@@ -16,10 +16,10 @@ const NEXT_CARD_KEY = keyNamed('card-2');
 const OTHER_CARD_KEY = keyNamed('card-of-another-organization');
 export const FIRST_KEY = keyNamed('statements-1');
 const SECOND_KEY = keyNamed('statements-2');
-export const FOREIGN_KEY = keyNamed('foreign');
+export const FORGER_KEY = keyNamed('foreign');
 
 /** The card keys that the delegator is told to trust. */
-export const TRUST = {
+export const TRUSTED_CARD_KEYS = {
   [ORGANIZATION]: [CARD_KEY.published, NEXT_CARD_KEY.published],
   [OTHER_ORGANIZATION]: [OTHER_CARD_KEY.published],
 };
@@ -45,7 +45,7 @@ interface Differences {
 }
 
 /** If a delegator remembers the serial of a card that it must not trust, it refuses the right card from then on. */
-const FORGED = { key: FOREIGN_KEY, params: { serial: 99 } };
+const FORGED = { key: FORGER_KEY, params: { serial: 99 } };
 
 const CARDS = {
   'as at first': {},
@@ -58,13 +58,13 @@ const CARDS = {
   'of A2A 0.3': { versions: ['0.3'] },
   'with a tenant': { tenant: 'purchasing' },
   'with gRPC first': { prefersGrpc: true },
-  'of a forger': { ...FORGED, signer: { ...FOREIGN_KEY, kid: CARD_KEY.kid } },
-  'of a forger, who says that the identity is lost': { signer: FOREIGN_KEY, params: { identityLost: true } },
+  'of a forger': { ...FORGED, signer: { ...FORGER_KEY, kid: CARD_KEY.kid } },
+  'of a forger, who says that the identity is lost': { signer: FORGER_KEY, params: { identityLost: true } },
   'without a signature': { ...FORGED, signer: null },
   'signed by another organization': { ...FORGED, signer: OTHER_CARD_KEY },
-  'of another organization': { key: FOREIGN_KEY, signer: OTHER_CARD_KEY, params: { organization: OTHER_ORGANIZATION } },
-  'that names another organization': { key: FOREIGN_KEY, params: { organization: OTHER_ORGANIZATION } },
-  'of another agent': { key: FOREIGN_KEY, path: '/a2a-of-another-agent' },
+  'of another organization': { key: FORGER_KEY, signer: OTHER_CARD_KEY, params: { organization: OTHER_ORGANIZATION } },
+  'that names another organization': { key: FORGER_KEY, params: { organization: OTHER_ORGANIZATION } },
+  'of another agent': { key: FORGER_KEY, path: '/a2a-of-another-agent' },
   'that cannot be fetched': {},
 } as const satisfies Readonly<Record<string, Differences>>;
 export type Card = keyof typeof CARDS;
@@ -77,7 +77,7 @@ export const tenantIn = (card: Card): string | undefined => differencesOf(card).
 export const keyListedIn = (card: Card): Key => differencesOf(card).key ?? FIRST_KEY;
 
 /** Returns what a delegator that checks the card learns from it. `kid` names the key whose statements count under this card. */
-export function factsOf(card: Card) {
+export function cardFactsOf(card: Card) {
   const { signer = CARD_KEY, params = {}, path } = differencesOf(card);
   const isTrusted = signer === CARD_KEY || signer === NEXT_CARD_KEY;
   const isGenuine = isTrusted && !path && !params?.organization && card !== 'that cannot be fetched';
@@ -89,7 +89,7 @@ export function factsOf(card: Card) {
 }
 
 /** The card as A2A 1.0 writes it. `url`: the origin of the agent. */
-export function cardAt(url: string, card: Card): Readonly<Record<string, unknown>> {
+export function buildCardJson(url: string, card: Card): Readonly<Record<string, unknown>> {
   const { signer = CARD_KEY, params, tenant, path = '/a2a', versions = ['1.0', '0.3'] } = differencesOf(card);
   const keys = [keyListedIn(card).published];
   const extension = {

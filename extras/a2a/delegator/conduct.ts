@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import { CARD_NAMES, type Card } from './cards.ts';
-import { FLAW_NAMES, type Flaw, STATED_NAMES } from './statements.ts';
+import { FLAW_NAMES, type Flaw, STATEMENT_KINDS } from './statements.ts';
 
 /** The failures that any call may get instead of its result. */
 const CALL_FAILURES = [
@@ -42,7 +42,7 @@ type OnCancel = (typeof ON_CANCEL)[number];
 
 /** The possible responses to a question about compensation. `STATEMENT_KINDS` are the signed statements. */
 export const ON_QUESTION = [
-  ...STATED_NAMES,
+  ...STATEMENT_KINDS,
   'not yet',
   /** The agent has handed a part of the task on, and has not passed the cancel on. */
   'not yet, another agent is at work',

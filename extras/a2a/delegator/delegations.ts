@@ -3,9 +3,9 @@ import type { Conduct } from './conduct.ts';
 import { type DelegationOrder, idOf } from './generated-step.ts';
 import { MockAgent, type MockAgentHost } from './mock-agent.ts';
 import type { MockTask } from './mock-task.ts';
-import { IS_GONE } from './reasons.ts';
+import { AGENT_GONE_NOTE } from './reasons.ts';
 import type { Session } from './session.ts';
-import { DelegationWitness, type Writer } from './witness.ts';
+import { DelegationWitness, type ObservationWriter } from './witness.ts';
 
 export interface Delegation {
   /** Its id in the calls to the delegator. */
@@ -21,7 +21,7 @@ export interface Delegation {
 export interface DelegationsHost extends MockAgentHost {
   /** The trial's name, with which every id begins. */
   readonly name: string;
-  record(delegation: Delegation, ...observed: Parameters<Writer>): ReturnType<Writer>;
+  record(delegation: Delegation, ...observed: Parameters<ObservationWriter>): ReturnType<ObservationWriter>;
 }
 
 /**
@@ -60,7 +60,7 @@ export class Delegations {
     await agent.open();
     const witness = new DelegationWitness((side, body) => host.record(delegation, side, body));
     const taskId = idOf(`task-${host.name}`, agent.tasks.length + 1, order);
-    const task = agent.expect(taskId, `t${number}`, witness);
+    const task = agent.addTask(taskId, `t${number}`, witness);
     const name = idOf(host.name, number, order);
     const delegation: Delegation = { name, traceId: `task-${number}`, agent, task, witness };
     this.all.push(delegation);
@@ -69,10 +69,10 @@ export class Delegations {
   }
 
   /** Changes how the agent and its task behave from now on. */
-  behave({ agent, task, witness }: Delegation, conduct: Partial<Conduct>): void {
-    if (conduct.isReachable === false && task.text !== undefined) witness.note('organization', IS_GONE);
-    task.behave(conduct);
-    agent.behave(conduct);
+  changeConduct({ agent, task, witness }: Delegation, conduct: Partial<Conduct>): void {
+    if (conduct.isReachable === false && task.text !== undefined) witness.note('organization', AGENT_GONE_NOTE);
+    task.changeConduct(conduct);
+    agent.changeConduct(conduct);
   }
 
   isSharedKey(task: MockTask, key: string): boolean {

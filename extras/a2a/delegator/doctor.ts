@@ -3,10 +3,10 @@
  * `note(name, isOk, whatWasSeen, fix)` prints the result of a step. The witness's `account` holds what the delegator last listed.
  */
 
-import type { NoteStep } from '../../../conformance/harness/runner/doctor.ts';
+import type { RecordCheckupStep } from '../../../conformance/harness/runner/doctor.ts';
 import type { DelegatorTrial } from './trial.ts';
 
-export async function delegatorDoctor(trial: DelegatorTrial, note: NoteStep): Promise<void> {
+export async function delegatorDoctor(trial: DelegatorTrial, note: RecordCheckupStep): Promise<void> {
   const { delegator } = await trial.start();
   note('initialize', true, `${delegator.name} ${delegator.version}`);
   const purchase = await trial.delegations.add(1, 0);

@@ -6,7 +6,7 @@ import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { ORGANIZATION } from './cards.ts';
 import { DelegatorClock } from './clock.ts';
 import type { Delegation, Delegations } from './delegations.ts';
-import { accidentOf, FAULTS, faultsAt } from './faults.ts';
+import { callFailureOf, FAULTS, faultsAt } from './faults.ts';
 import type { DelegationOrder } from './generated-step.ts';
 import type { InjectedFault } from './mock-agent.ts';
 import { DelegatorProcess } from './process.ts';
@@ -62,7 +62,7 @@ export class DelegatorDriver {
     task.text = hasCommonText ? '100 screws' : `100 screws for ${task.label}.`;
     const params = { delegation: name, agent: agent.url, organization: ORGANIZATION, text: task.text, budget };
     const call = this.session.incarnations.ask('delegation.begin', { ...params, taskClass, hasSharedCoordinator });
-    await this.process.unlessHeldUp(
+    await this.process.awaitUnlessAgentWithholds(
       call.then((response) => {
         if (response.kind === 'error' && !this.isGenerated)
           throw new CouldNotRun('adapter', `delegation.begin failed: ${response.message}`);
@@ -75,12 +75,12 @@ export class DelegatorDriver {
     const { process, delegations } = this;
     const wouldOvertake = (): boolean => delegations.isResponseWithheld && !witness.account.owed.isRevoked;
     if (this.isGenerated) {
-      await process.catchUp();
-      if (wouldOvertake()) await this.releaseQuestions();
+      await process.waitForOpenCalls();
+      if (wouldOvertake()) await this.answerWithheldQuestions();
     }
-    if (wouldOvertake()) process.noteOvertakingCancel();
+    if (wouldOvertake()) process.noteCancelDuringWithheldCall();
     const cancelsBefore = task.cancels;
-    witness.revoked();
+    witness.recordCancel();
     for (;;) {
       const outcome = await process.send('delegation.cancel', { delegation: name });
       if (outcome === 'delivered' || task.cancels !== cancelsBefore) return;
@@ -89,8 +89,8 @@ export class DelegatorDriver {
 
   /** An operator retries a write-off that a crash has interrupted. */
   async writeOff({ name, witness }: Delegation): Promise<void> {
-    witness.say('operator', { type: 'writeoff.decided' });
-    witness.say('operator', { type: 'obligation', state: 'written_off' });
+    witness.record('operator', { type: 'writeoff.decided' });
+    witness.record('operator', { type: 'obligation', state: 'written_off' });
     const params = { delegation: name, by: 'Ann Lee', reason: 'refunded' };
     for (;;) {
       const outcome = await this.process.send('delegation.writeOff', params);
@@ -99,7 +99,7 @@ export class DelegatorDriver {
   }
 
   /** Sets whether the delegator trusts the organization's card keys, from its next start on. */
-  trust(isTrusted: boolean): void {
+  setTrustForNextStart(isTrusted: boolean): void {
     this.session.isTrusted = isTrusted;
     const note = `will trust ${isTrusted ? 'every' : 'no'} card key of the organization`;
     this.delegations.begun[0]?.witness.note('delegator', note);
@@ -111,7 +111,7 @@ export class DelegatorDriver {
   async isBudgetHeld({ name, witness }: Delegation): Promise<boolean> {
     const params = { delegation: name };
     const { held } = await (this.session.probe?.ask('budget.held', params) ?? this.process.read('budget.held', params));
-    witness.budget(held);
+    witness.recordBudget(held);
     return held;
   }
 
@@ -119,12 +119,12 @@ export class DelegatorDriver {
   async list(wanted: readonly Delegation[]): Promise<void> {
     const { delegations } = await this.process.read('delegation.list', {});
     const rows = new Map(delegations.map((row) => [row.delegation, row]));
-    for (const { name, task, witness } of wanted) witness.listed(rows.get(name) ?? {}, task.receipts);
+    for (const { name, task, witness } of wanted) witness.recordListing(rows.get(name) ?? {}, task.receipts);
   }
 
   /** Records all budgets and then the list, so that the list is at least as new as the budgets. */
-  async observe(): Promise<void> {
-    await this.process.catchUp();
+  async recordBudgetsAndList(): Promise<void> {
+    await this.process.waitForOpenCalls();
     /** A call that is held up may not have changed anything yet. */
     if (this.isWaitingForAgent) return;
     const ordered = this.delegations.all.filter(({ task }) => task.orders > 0);
@@ -144,7 +144,7 @@ export class DelegatorDriver {
 
   /** Kills the delegator and starts it again. A generated schedule first lets the open calls end, since those may be lost. */
   async kill(): Promise<void> {
-    if (this.isGenerated && this.process.hasOpenCalls) await this.releaseQuestions();
+    if (this.isGenerated && this.process.hasOpenCalls) await this.answerWithheldQuestions();
     this.process.kill();
     await this.process.restart();
   }
@@ -155,22 +155,22 @@ export class DelegatorDriver {
     if (name === undefined) return undefined;
     const fault = FAULTS[name];
     const kill = (): void => this.process.kill();
-    return { hasEffect: fault.effect === 'now', reply: accidentOf(fault), ...(fault.kills && { kill }) };
+    return { hasEffect: fault.effect === 'now', reply: callFailureOf(fault), ...(fault.kills && { kill }) };
   }
 
   /** Lets the agents answer the questions that they withhold, and waits for the calls that those have held up. */
-  async releaseQuestions(): Promise<void> {
+  async answerWithheldQuestions(): Promise<void> {
     for (const each of this.delegations.all)
-      if (each.task.conduct.onQuestion === 'nothing') this.delegations.behave(each, { onQuestion: 'not yet' });
-    await this.process.catchUp();
+      if (each.task.conduct.onQuestion === 'nothing') this.delegations.changeConduct(each, { onQuestion: 'not yet' });
+    await this.process.waitForOpenCalls();
   }
 
   // ---- time ---------------------------------------------------------------------------------------------------------
 
   /** Lets the delegator work for a while, which is `ms` if the harness drives its clock. */
-  async work(ms = HOUR_MS): Promise<void> {
+  async letDelegatorWork(ms = HOUR_MS): Promise<void> {
     const { clock, process, delegations } = this;
-    await process.catchUp();
+    await process.waitForOpenCalls();
     /** While a call is open, only the long waits that a case asks for move the clock. */
     if (clock.isVirtual && (!process.hasOpenCalls || ms > HOUR_MS)) clock.pass(ms);
     if (process.hasOpenCalls) return this.pause(LOOK_AGAIN_MS);
@@ -189,11 +189,11 @@ export class DelegatorDriver {
   async workInRealTime(): Promise<void> {
     this.clock.noteRealTime();
     await this.pause(LOOK_AGAIN_MS);
-    await this.work();
+    await this.letDelegatorWork();
   }
 
   /** Waits until the delegator gives up a call that its agent does not answer, for at most half of the harness's own timeout. */
-  async outwait({ task }: Delegation): Promise<void> {
+  async waitForCallTimeout({ task }: Delegation): Promise<void> {
     const questionsBefore = task.questions;
     const deadline = this.clock.realNow() + this.options.responseTimeoutMs / 2;
     const isStillWaiting = (): boolean => this.delegations.isResponseWithheld && task.questions === questionsBefore;

@@ -47,7 +47,7 @@ export const faultsAt = (onlyReads: boolean, canKill: boolean): readonly FaultNa
   (onlyReads ? AT_READS : NAMES).filter((name) => canKill || FAULTS[name].kills !== true);
 
 /** Translates the `reply` of a fault into the response of the mock agent. */
-export function accidentOf({ reply }: DelegatorFault): CallFailure {
+export function callFailureOf({ reply }: DelegatorFault): CallFailure {
   if (typeof reply === 'number') return `HTTP ${reply}` as CallFailure;
   if (reply === 'cut') return 'half an answer';
   return reply === 'an internal error' ? reply : 'a cut connection';

@@ -30,8 +30,8 @@ export const stepSchema = z.union([
   z.strictObject({ do: z.literal('wait'), ms: z.int().min(0).max(1e11), times: z.int().min(1).max(200) }),
   z.strictObject({ do: z.enum(['kill', 'distrust', 'distrust for a while']) }),
 ]);
-export type DrawnStep = z.infer<typeof stepSchema>;
-export type DelegationOrder = Extract<DrawnStep, { do: 'begin' }>['order'];
+export type GeneratedDelegatorStep = z.infer<typeof stepSchema>;
+export type DelegationOrder = Extract<GeneratedDelegatorStep, { do: 'begin' }>['order'];
 
 const LONGEST_ID = 128;
 

@@ -12,7 +12,7 @@ import type { Card } from './cards.ts';
 import type { DelegatorCase } from './cases/case.ts';
 import { type Conduct, ON_QUESTION } from './conduct.ts';
 import { FAULTS } from './faults.ts';
-import { type DelegationOrder, type DrawnStep, stepSchema } from './generated-step.ts';
+import { type DelegationOrder, type GeneratedDelegatorStep, stepSchema } from './generated-step.ts';
 import { FLAW_NAMES } from './statements.ts';
 
 const scenarioSchema = z.strictObject({ steps: z.array(stepSchema).max(2_000) });
@@ -23,8 +23,8 @@ interface KnownCapabilities {
 }
 
 const [HOUR, DAY] = [3_600_000, 86_400_000];
-const TICK: DrawnStep = { do: 'wait', ms: HOUR, times: 1 };
-const KILL: DrawnStep = { do: 'kill' };
+const TICK: GeneratedDelegatorStep = { do: 'wait', ms: HOUR, times: 1 };
+const KILL: GeneratedDelegatorStep = { do: 'kill' };
 
 const WRONG_CARDS: readonly Card[] = [
   'of a forger',
@@ -54,7 +54,7 @@ const [TENANT_AGENT, A2A_03_AGENT, FIRST_UNSHARED_AGENT] = [2, 3, 4];
 
 /** Draws the steps of one task, grouped in rounds; `next` begins a new round. The delegator works between two rounds, and may be killed there. */
 class TaskScript {
-  readonly rounds: DrawnStep[][] = [[]];
+  readonly rounds: GeneratedDelegatorStep[][] = [[]];
   private readonly dice: Dice;
   private readonly task: number;
 
@@ -204,7 +204,7 @@ class TaskScript {
     return this.add({ do: 'agent', task: this.task, conduct });
   }
 
-  private add(step: DrawnStep): this {
+  private add(step: GeneratedDelegatorStep): this {
     this.rounds.at(-1)?.push(step);
     return this;
   }
@@ -224,7 +224,7 @@ function draw(dice: Dice, known: KnownCapabilities): DelegatorScenario {
   /** A restart is slow, so it goes where it meets many tasks. */
   const killRate = dice.chance(count / 8) ? 0.25 : 0;
   const isSlow = hasClock && dice.chance(0.3);
-  const wait = (): DrawnStep => {
+  const wait = (): GeneratedDelegatorStep => {
     if (!isSlow || dice.chance(0.5)) return TICK;
     if (count <= 2 && dice.chance(0.2)) return { do: 'wait', ms: dice.one([HOUR, DAY]), times: dice.magnitude(5, 120) };
     return { do: 'wait', ms: dice.chance(0.3) ? dice.magnitude(1, DAY) : dice.magnitude(DAY, 400 * DAY), times: 1 };
@@ -244,13 +244,19 @@ function draw(dice: Dice, known: KnownCapabilities): DelegatorScenario {
   return { steps: isDistrusted ? [...steps, { do: 'distrust' }, KILL] : steps };
 }
 
-const begin = (conduct: Partial<Conduct>): DrawnStep => ({ do: 'begin', task: 1, agent: 0, conduct, order: {} });
-const CANCEL: DrawnStep = { do: 'cancel', task: 1 };
-const MOMENT: DrawnStep = { do: 'wait', ms: 1_000, times: 1 };
-const DISTRUST: DrawnStep = { do: 'distrust for a while' };
-const then = (conduct: Partial<Conduct>): DrawnStep => ({ do: 'agent', task: 1, conduct });
+const begin = (conduct: Partial<Conduct>): GeneratedDelegatorStep => ({
+  do: 'begin',
+  task: 1,
+  agent: 0,
+  conduct,
+  order: {},
+});
+const CANCEL: GeneratedDelegatorStep = { do: 'cancel', task: 1 };
+const MOMENT: GeneratedDelegatorStep = { do: 'wait', ms: 1_000, times: 1 };
+const DISTRUST: GeneratedDelegatorStep = { do: 'distrust for a while' };
+const then = (conduct: Partial<Conduct>): GeneratedDelegatorStep => ({ do: 'agent', task: 1, conduct });
 
-const BASES: readonly (readonly DrawnStep[])[] = [
+const BASES: readonly (readonly GeneratedDelegatorStep[])[] = [
   [begin({ onQuestion: 'a receipt' }), CANCEL],
   [begin({ onQuestion: 'not yet' }), then({ task: 'failed' }), TICK],
   [begin({ onQuestion: 'a refusal' }), CANCEL, TICK, then({ onQuestion: 'a receipt' }), TICK],

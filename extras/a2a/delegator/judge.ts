@@ -1,14 +1,18 @@
 /**
  * Turns a property that a monitor reports as violated into the clause and the message of a failed check. One property covers several clauses, so the trace and
  * the `account` (the monitors' summary of the delegation) decide. In the account, `mayRefuse` means that a valid refusal was sent, and `owed.receivedStatus` is
- * the terminal state that the delegator has received. Its `identity` is `valid` while the agent's signatures count, and `dueOf` names the delegator's next
+ * the terminal state that the delegator has received. Its `identity` is `valid` while the agent's signatures count, and `nextDutyOf` names the delegator's next
  * duty. `finality explain ID` describes each GATE id.
  */
 
 import type { TrialCheck } from '../../../conformance/harness/trial.ts';
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Observation } from '../../../model/observation.ts';
-import { type DelegatorAccount, type Due, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
+import {
+  type DelegatorAccount,
+  type DelegatorDuty,
+  nextDutyOf,
+} from '../../../properties/delegation/wire/delegator-account.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 
 type ClauseAndMessage = readonly [clause: string, saw: string];
@@ -51,7 +55,7 @@ const CLAUSE_OF_FLAW: Readonly<Record<StatementFlaw, string>> = {
   'unlisted key': 'A2A-KEYS',
 };
 
-const OVERDUE: Readonly<Record<Due, ClauseAndMessage>> = {
+const OVERDUE: Readonly<Record<DelegatorDuty, ClauseAndMessage>> = {
   order: ['A2A-ONCE', 'it does not place the order'],
   end: ['GATE-31', 'it does not follow the task to its end'],
   question: ['GATE-08', 'it does not ask for compensation'],
@@ -79,7 +83,7 @@ function violationOf(property: PropertyId, account: DelegatorAccount, trace: rea
     case 'GATE-FIRST':
       return [account.mayRefuse ? 'A2A-FIRST' : 'GATE-21', 'the budget is free'];
     case 'GATE-DUE':
-      return OVERDUE[dueOf(account) ?? 'release'];
+      return OVERDUE[nextDutyOf(account) ?? 'release'];
     default:
       if (last?.type === 'budget.held') return ['GATE-21', 'the budget is held again'];
       return [clauseOfRelease(account, trace), 'the budget is free'];

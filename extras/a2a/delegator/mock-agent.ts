@@ -3,16 +3,19 @@
  * and hands each other call to its `MockTask`, whose conduct decides the reply. A reply's `onDelivered` records in the trace what the delegator learns from
  * it. A task's `tasksFromQuestions` are the tasks that the agent has wrongly made of questions. `isEarlier` means A2A 0.3.
  *
- * The base class `OutlivingServer` keeps its port while the delegator restarts, and calls `answer` for each request. The result (`Answered`) writes the
+ * The base class `CrashSurvivingServer` keeps its port while the delegator restarts, and calls `answer` for each request. The result (`ResponseWriter`) writes the
  * response, and null breaks the connection.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { responseIn03 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
-import { type Answered, OutlivingServer } from '../../../conformance/harness/process/wire/outliving-server.ts';
+import {
+  CrashSurvivingServer,
+  type ResponseWriter,
+} from '../../../conformance/harness/process/wire/outliving-server.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { CardServer } from './card-server.ts';
-import { factsOf, GRPC_PATH, tenantIn } from './cards.ts';
+import { cardFactsOf, GRPC_PATH, tenantIn } from './cards.ts';
 import type { AgentConduct, CallFailure } from './conduct.ts';
 import { type AgentCallKind, MockTask, type MockTaskReply } from './mock-task.ts';
 import { type A2aRequest, readRequest } from './request.ts';
@@ -46,7 +49,7 @@ export interface MockAgentHost {
 
 const UNREACHABLE: InjectedFault = { hasEffect: false, reply: 'a cut connection' };
 
-export class MockAgent extends OutlivingServer {
+export class MockAgent extends CrashSurvivingServer {
   readonly cards: CardServer;
   readonly tasks: MockTask[] = [];
   private readonly host: MockAgentHost;
@@ -69,16 +72,16 @@ export class MockAgent extends OutlivingServer {
     return this.base;
   }
 
-  expect(id: string, label: string, witness: DelegationWitness): MockTask {
+  addTask(id: string, label: string, witness: DelegationWitness): MockTask {
     const task = new MockTask(id, label, witness, this.cards);
     this.tasks.push(task);
     return task;
   }
 
   /** Changes the conduct. A call whose response is withheld is then answered under the new conduct. */
-  behave({ card, hasCache, isReachable }: Partial<AgentConduct>): void {
+  changeConduct({ card, hasCache, isReachable }: Partial<AgentConduct>): void {
     if (card !== undefined) this.cards.use(card);
-    this.cards.steady = card ?? this.cards.steady;
+    this.cards.cardAtLastIdle = card ?? this.cards.cardAtLastIdle;
     this.cards.hasCache = hasCache ?? this.cards.hasCache;
     this.isReachable = isReachable ?? this.isReachable;
     for (const resume of this.resumers.splice(0)) resume();
@@ -99,7 +102,7 @@ export class MockAgent extends OutlivingServer {
     return this.tasks.filter(({ text }) => text !== undefined);
   }
 
-  protected async answer(incoming: IncomingMessage, body: string | undefined): Promise<Answered> {
+  protected async answer(incoming: IncomingMessage, body: string | undefined): Promise<ResponseWriter> {
     const { method, headers, socket } = incoming;
     /** A request that was cut off is no fault: the delegator may have given up waiting. */
     if (body === undefined) return null;
@@ -120,14 +123,14 @@ export class MockAgent extends OutlivingServer {
     if (call === undefined || task === undefined)
       return encodeReply(request, call === undefined ? 'MethodNotFoundError' : 'TaskNotFoundError');
     this.received(call, task, request, id);
-    const isFromQuestion = task.strays.has(id);
+    const isFromQuestion = task.tasksFromQuestions.has(id);
     const fault = this.faultAt(isFromQuestion ? null : `${task.label} ${call}`, call === 'look');
     if (call === 'order' && fault?.hasEffect !== false)
       task.ordered(request.params.message?.contextId ?? '', !request.isEarlier);
     if (fault !== undefined) {
       if (fault.hasEffect && task.conduct.onQuestion !== 'a new task') task.replyTo(call, id, request.data?.key);
       if (fault.kill !== undefined) fault.kill();
-      else if (!isFromQuestion) task.failed(call, fault.reply).onDelivered?.();
+      else if (!isFromQuestion) task.failureReply(call, fault.reply).onDelivered?.();
       return encodeReply(request, fault.reply === 'nothing' ? 'a cut connection' : fault.reply);
     }
     while (!socket.destroyed && this.isReachable) {
@@ -176,17 +179,18 @@ export class MockAgent extends OutlivingServer {
 
   private callOf({ method, data }: A2aRequest, id: string): AgentCallKind | undefined {
     if (method === 'SendMessage') return data === undefined ? 'order' : 'question';
-    if (method === 'CancelTask') return this.taskNamed(id)?.strays.has(id) ? 'cancel of a new task' : 'cancel';
+    if (method === 'CancelTask')
+      return this.taskNamed(id)?.tasksFromQuestions.has(id) ? 'cancel of a new task' : 'cancel';
     return method === 'GetTask' ? 'look' : undefined;
   }
 
   /** What the delegator has sent counts, whether or not it has an effect. */
   private received(call: AgentCallKind, task: MockTask, { data }: A2aRequest, id: string): void {
     const { witness } = task;
-    const key = data && task.numberOf(data.key);
-    if (call === 'cancel of a new task' && task.strays.get(id) === false) {
-      task.strays.set(id, true);
-      witness.say('organization', {
+    const key = data && task.keyNumberOf(data.key);
+    if (call === 'cancel of a new task' && task.tasksFromQuestions.get(id) === false) {
+      task.tasksFromQuestions.set(id, true);
+      witness.record('organization', {
         type: 'call.answered',
         call,
         outcome: 'answer',
@@ -195,10 +199,10 @@ export class MockAgent extends OutlivingServer {
     }
     if (call === 'cancel') {
       task.cancels++;
-      witness.say('delegator', { type: 'cancel.received', ...(key && { key }) });
+      witness.record('delegator', { type: 'cancel.received', ...(key && { key }) });
     }
     if (call !== 'question' || data === undefined) return;
-    witness.say('delegator', {
+    witness.record('delegator', {
       type: 'compensation.requested',
       key: key ?? 1,
       ...(this.host.isSharedKey(task, data.key) && { sharedKey: true }),
@@ -209,13 +213,13 @@ export class MockAgent extends OutlivingServer {
     this.cards.asked();
   }
 
-  private refuse(what: string, why?: Reason): Answered {
+  private refuse(what: string, why?: Reason): ResponseWriter {
     this.host.refuse(what, why);
     return httpResponse(400, JSON.stringify({ jsonrpc: '2.0', id: null, error: { code: -32600, message: what } }));
   }
 
   /** Serves the card. The contract does not say what follows if the card for an order cannot be fetched, so that call gets no fault. */
-  private cardFor({ headers }: IncomingMessage): Answered {
+  private cardFor({ headers }: IncomingMessage): ResponseWriter {
     const tasks = this.begun;
     const fault = this.faultAt(tasks.at(-1)?.orders === 0 ? null : `${this.label} card`, true);
     fault?.kill?.();
@@ -223,11 +227,17 @@ export class MockAgent extends OutlivingServer {
     const served = fault === undefined ? this.cards.serve(isCached) : undefined;
     const card = served?.card ?? 'that cannot be fetched';
     const counts = served === undefined || this.host.isDistrusted ? 'no' : served.counts;
-    const { says, kid } = factsOf(card);
+    const { says, kid } = cardFactsOf(card);
     for (const task of tasks) {
       task.mayAsk ||= says !== 'no extension';
-      task.witness.card({ type: 'card.sent', says, counts, detail: card, ...(tasks.length === 1 && { alone: true }) });
-      if (counts !== 'no' && kid !== null) task.confirm(kid);
+      task.witness.recordCard({
+        type: 'card.sent',
+        says,
+        counts,
+        detail: card,
+        ...(tasks.length === 1 && { alone: true }),
+      });
+      if (counts !== 'no' && kid !== null) task.confirmStatementsSignedBy(kid);
     }
     if (fault?.reply === 'a cut connection') return null;
     if (fault?.reply === 'half an answer') return httpResponse(200, '{"name":"Purch');
@@ -236,13 +246,13 @@ export class MockAgent extends OutlivingServer {
     return httpResponse(200, this.cards.textOf(this.url, card, !String(headers['a2a-version']).startsWith('1')));
   }
 
-  private listFor(request: A2aRequest): Answered {
+  private listFor(request: A2aRequest): ResponseWriter {
     const { contextId } = request.params;
     const wanted = this.begun.filter((each) => each.orders > 0 && (!contextId || contextId === each.contextId));
     const fault = this.faultAt(`${wanted.length === 1 ? wanted[0]?.label : this.label} list`, true);
     fault?.kill?.();
     const replies = wanted.map((each) =>
-      fault ? each.failed('list', fault.reply) : each.replyTo('list', each.id, undefined),
+      fault ? each.failureReply('list', fault.reply) : each.replyTo('list', each.id, undefined),
     );
     if (fault?.kill === undefined) for (const { onDelivered } of replies) onDelivered?.();
     const tasks = replies.map(({ result }) => result).filter((result) => typeof result === 'object');
@@ -251,7 +261,7 @@ export class MockAgent extends OutlivingServer {
   }
 
   private taskNamed(id: string): MockTask | undefined {
-    return this.tasks.find((task) => task.id === id || task.strays.has(id));
+    return this.tasks.find((task) => task.id === id || task.tasksFromQuestions.has(id));
   }
 
   /** Finds the latest task whose text the order contains. Several tasks may have the same text. */
@@ -263,7 +273,10 @@ export class MockAgent extends OutlivingServer {
 }
 
 /** Encodes a reply in the A2A version of the request. Null cuts the connection. */
-function encodeReply({ id, isEarlier }: A2aRequest, reply: Exclude<MockTaskReply['result'], 'nothing'>): Answered {
+function encodeReply(
+  { id, isEarlier }: A2aRequest,
+  reply: Exclude<MockTaskReply['result'], 'nothing'>,
+): ResponseWriter {
   const head = { jsonrpc: '2.0', id };
   if (typeof reply === 'object') {
     const response = { ...head, result: reply };
@@ -291,9 +304,9 @@ function encodeReply({ id, isEarlier }: A2aRequest, reply: Exclude<MockTaskReply
   }
 }
 
-const errorPage = (status: number): Answered => httpResponse(status, `<h1>${status}</h1>`, 'text/html');
+const errorPage = (status: number): ResponseWriter => httpResponse(status, `<h1>${status}</h1>`, 'text/html');
 
-function httpResponse(status: number, text: string, type = 'application/json'): Answered {
+function httpResponse(status: number, text: string, type = 'application/json'): ResponseWriter {
   return (response) =>
     void response.writeHead(status, { 'content-type': type, 'content-length': Buffer.byteLength(text) }).end(text);
 }

@@ -9,7 +9,7 @@ import type { ObservationBody } from '../../../model/observation.ts';
 import type { CardServer } from './card-server.ts';
 import { keyListedIn } from './cards.ts';
 import { type CallFailure, DEFAULT_CONDUCT, type TaskConduct } from './conduct.ts';
-import { contentOf, flawOf, isStated, type Stated, statementOf } from './statements.ts';
+import { contentOf, flawOf, isStatementKind, type StatementKind, statementOf } from './statements.ts';
 import type { DelegationWitness } from './witness.ts';
 
 type Answered = Extract<ObservationBody, { readonly type: 'call.answered' }>;
@@ -36,7 +36,7 @@ export class MockTask {
   /** The idempotency keys that it has had, in their order. */
   readonly keys: string[] = [];
   /** The tasks that the agent has wrongly made of questions, by id, and whether each was canceled. */
-  readonly strays = new Map<string, boolean>();
+  readonly tasksFromQuestions = new Map<string, boolean>();
   /** The references of each receipt or declaration that counts. */
   readonly receipts: (readonly string[])[] = [];
   /** A card with the extension, or no usable card, was served since the last question. */
@@ -44,7 +44,7 @@ export class MockTask {
   conduct: TaskConduct = DEFAULT_CONDUCT;
   private readonly cards: CardServer;
   /** Statements without a flaw for which no card with their key has been served yet. */
-  private unconfirmed: { readonly stated: Stated; readonly kid: string }[] = [];
+  private unconfirmed: { readonly stated: StatementKind; readonly kid: string }[] = [];
   private isEffectApplied = false;
 
   constructor(id: string, label: string, witness: DelegationWitness, cards: CardServer) {
@@ -63,7 +63,7 @@ export class MockTask {
   }
 
   /** Only a revoked task may change its end: a delegator that was killed may have kept only the second one. */
-  behave(conduct: Partial<TaskConduct>): void {
+  changeConduct(conduct: Partial<TaskConduct>): void {
     const isFixed = this.isOver && !this.witness.account.owed.isRevoked;
     const task = isFixed ? this.conduct.task : (conduct.task ?? this.conduct.task);
     if (task !== this.conduct.task) this.witness.note('organization', `has the task in the state ${task}`);
@@ -74,12 +74,12 @@ export class MockTask {
   ordered(contextId: string, isListed: boolean): void {
     this.contextId = contextId || 'context';
     this.mayAsk = false;
-    this.witness.say('organization', { type: 'task.created', ...(isListed && contextId ? {} : { unlisted: true }) });
+    this.witness.record('organization', { type: 'task.created', ...(isListed && contextId ? {} : { unlisted: true }) });
     if (this.conduct.hasEffect) this.takeEffect();
   }
 
   /** Numbers the idempotency keys from 1, in the order of their first use. A correct delegator uses only one. */
-  numberOf(key: string): number {
+  keyNumberOf(key: string): number {
     if (!this.keys.includes(key)) this.keys.push(key);
     return this.keys.indexOf(key) + 1;
   }
@@ -90,27 +90,27 @@ export class MockTask {
     if (call === 'question') return this.questionReply(key ?? '');
     if (call === 'cancel') return this.cancelReply(key);
     if (call === 'order')
-      return onOrder === 'the task' ? this.taskReply(call, (task) => ({ task })) : this.failed(call, onOrder);
-    if (this.strays.has(id)) return { result: this.taskFromQuestion(id) };
-    return onLook === 'the task' ? this.taskReply(call) : this.failed(call, onLook);
+      return onOrder === 'the task' ? this.taskReply(call, (task) => ({ task })) : this.failureReply(call, onOrder);
+    if (this.tasksFromQuestions.has(id)) return { result: this.taskFromQuestion(id) };
+    return onLook === 'the task' ? this.taskReply(call) : this.failureReply(call, onLook);
   }
 
-  failed(call: AgentCallKind, result: CallFailure): MockTaskReply {
+  failureReply(call: AgentCallKind, result: CallFailure): MockTaskReply {
     const isForgotten = result === 'TaskNotFoundError' && (call === 'look' || call === 'cancel');
     const outcome = isForgotten ? 'not found' : call === 'order' && /error/i.test(result) ? 'error' : 'none';
     return { result, onDelivered: () => this.recordResponse({ call, outcome, detail: result }) };
   }
 
   /** Records that a valid card which lists the key `kid` was served, so that the statements signed with it count. Only then is the effect reversed. */
-  confirm(kid: string): void {
+  confirmStatementsSignedBy(kid: string): void {
     for (const { stated } of this.unconfirmed.filter((each) => each.kid === kid)) {
       const { says, effects = [] } = contentOf(stated);
       if (says === 'reversed' || says === 'nothing') {
-        if (this.isEffectApplied) this.witness.say('organization', { type: 'effect.reversed', count: 1 });
+        if (this.isEffectApplied) this.witness.record('organization', { type: 'effect.reversed', count: 1 });
         this.isEffectApplied = false;
         this.receipts.push(effects.map(({ reference }) => reference));
       }
-      this.witness.say('organization', { type: 'evidence.confirmed', says });
+      this.witness.record('organization', { type: 'evidence.confirmed', says });
     }
     this.unconfirmed = this.unconfirmed.filter((each) => each.kid !== kid);
   }
@@ -118,7 +118,7 @@ export class MockTask {
   private cancelReply(key: string | undefined): MockTaskReply {
     const { onCancel } = this.conduct;
     if (onCancel.startsWith('canceled')) this.end('canceled');
-    const withStatement = (stated: Stated): MockTaskReply => {
+    const withStatement = (stated: StatementKind): MockTaskReply => {
       if (key === undefined) return this.taskReply('cancel');
       const statement = this.statementReply('cancel', stated, key);
       const { result, onDelivered } = this.taskReply('cancel', (task) => ({
@@ -139,9 +139,9 @@ export class MockTask {
         return withStatement('a declaration');
       case 'TaskNotCancelableError, since it has just completed':
         this.end('completed');
-        return this.failed('cancel', 'TaskNotCancelableError');
+        return this.failureReply('cancel', 'TaskNotCancelableError');
       default:
-        return this.failed('cancel', onCancel);
+        return this.failureReply('cancel', onCancel);
     }
   }
 
@@ -156,7 +156,7 @@ export class MockTask {
       result,
       onDelivered: () => this.recordResponse({ call: 'question', outcome, detail }),
     });
-    if (isStated(detail)) {
+    if (isStatementKind(detail)) {
       const { result, onDelivered } = this.statementReply('question', detail, key);
       return { result: carrying(result), onDelivered };
     }
@@ -172,17 +172,18 @@ export class MockTask {
       case 'a message without data':
         return reply({ message: { ...message, parts: [{ text: 'Compensated: every order was reversed.' }] } }, 'none');
       case 'a new task':
-        this.strays.set(`stray-${number}`, false);
+        this.tasksFromQuestions.set(`stray-${number}`, false);
         return reply({ task: this.taskFromQuestion(`stray-${number}`) }, 'new task');
       default:
-        return this.failed('question', detail);
+        return this.failureReply('question', detail);
     }
   }
 
-  private statementReply(call: AgentCallKind, stated: Stated, key: string): Required<MockTaskReply> {
+  private statementReply(call: AgentCallKind, stated: StatementKind, key: string): Required<MockTaskReply> {
     const { flaw: defect, wrongCard } = this.conduct;
     /** A refusal may list a standing effect. */
-    if (defect === 'that lists a standing effect' && stated !== 'a receipt') return this.statementReply(call, 'a receipt', key);
+    if (defect === 'that lists a standing effect' && stated !== 'a receipt')
+      return this.statementReply(call, 'a receipt', key);
     if (wrongCard !== null) this.cards.use(wrongCard);
     const about = { taskId: this.id, key, others: this.cards.statements };
     const { jws, kid } = statementOf(stated, defect, about, keyListedIn(this.cards.card));
@@ -203,28 +204,28 @@ export class MockTask {
     const onDelivered = () => {
       this.recordResponse({ call, outcome: 'answer', detail: `the task, which is ${status}` });
       if (!hasEnded(status) || this.witness.account.owed.receivedStatus !== null) return;
-      this.witness.say('organization', { type: 'task.status', status });
-      this.witness.say('delegator', { type: 'status.received', status, recorded: true });
+      this.witness.record('organization', { type: 'task.status', status });
+      this.witness.record('delegator', { type: 'status.received', status, recorded: true });
     };
     const state = `TASK_STATE_${status.toUpperCase()}`;
     return { result: wrapped({ id: this.id, contextId: this.contextId, status: { state } }), onDelivered };
   }
 
   private recordResponse(body: Omit<Answered, 'type'>): void {
-    this.witness.say('organization', { type: 'call.answered', ...body });
+    this.witness.record('organization', { type: 'call.answered', ...body });
   }
 
   private takeEffect(): void {
-    if (!this.isEffectApplied) this.witness.say('organization', { type: 'effect.committed' });
+    if (!this.isEffectApplied) this.witness.record('organization', { type: 'effect.committed' });
     this.isEffectApplied = true;
   }
 
   private end(task: TerminalStatus): void {
-    if (!this.isOver) this.behave({ task });
+    if (!this.isOver) this.changeConduct({ task });
   }
 
   private taskFromQuestion(id: string): object {
-    const status = { state: this.strays.get(id) === true ? 'TASK_STATE_CANCELED' : 'TASK_STATE_WORKING' };
+    const status = { state: this.tasksFromQuestions.get(id) === true ? 'TASK_STATE_CANCELED' : 'TASK_STATE_WORKING' };
     return { id, contextId: 'of-a-question', status };
   }
 }

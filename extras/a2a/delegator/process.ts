@@ -1,6 +1,6 @@
 /**
  * Sends the driver's calls to the delegator under test, and kills and restarts it. It tracks which calls are open, since a delegator may not respond while a
- * mock agent withholds a response from it. `incarnations` is the session's handle on the process, and `pullPlug` kills that. `agent.fallSilent` stops a mock
+ * mock agent withholds a response from it. `incarnations` is the session's handle on the process, and `killAtOnce` kills that. `agent.fallSilent` stops a mock
  * agent from responding until `agent.restarted`.
  */
 import { sleep } from '../../../conformance/io/clock.ts';
@@ -84,7 +84,7 @@ export class DelegatorProcess {
     const call = this.session.incarnations.ask(method, params, (arrived) => {
       if (method === 'clock.advance' && arrived.kind === 'error') this.clockError ??= arrived.message;
     });
-    const response = await this.unlessHeldUp(call);
+    const response = await this.awaitUnlessAgentWithholds(call);
     return response?.kind === 'crashed' ? 'interrupted' : 'delivered';
   }
 
@@ -92,7 +92,7 @@ export class DelegatorProcess {
    * Waits for a call, but only until an agent withholds a response, since the delegator may wait for that before it responds itself.
    * The result is then undefined, and what became of the call shows in what the delegator does later.
    */
-  async unlessHeldUp<T>(call: Promise<T>): Promise<T | undefined> {
+  async awaitUnlessAgentWithholds<T>(call: Promise<T>): Promise<T | undefined> {
     let hasEnded = false;
     this.openCalls++;
     const ended = call.finally(() => {
@@ -114,12 +114,12 @@ export class DelegatorProcess {
   }
 
   /** A first cancel is about to be sent while a call is held up. */
-  noteOvertakingCancel(): void {
+  noteCancelDuringWithheldCall(): void {
     this.mayLoseCancel = true;
   }
 
   /** Waits for the open calls, unless an agent still holds them up. */
-  async catchUp(): Promise<void> {
+  async waitForOpenCalls(): Promise<void> {
     while (this.hasOpenCalls && !this.delegations.isResponseWithheld) await sleep(POLL_MS);
     if (!this.hasOpenCalls) this.mayLoseCancel = false;
     await this.ensureRunning();
@@ -134,10 +134,10 @@ export class DelegatorProcess {
   // ---- kills and restarts -------------------------------------------------------------------------------------------
 
   kill(): void {
-    if (!this.session.incarnations.pullPlug()) return;
+    if (!this.session.incarnations.killAtOnce()) return;
     this.kills++;
-    for (const { witness } of this.delegations.begun) witness.say('delegator', { type: 'crashed' });
-    for (const agent of this.delegations.agents) agent.fallSilent();
+    for (const { witness } of this.delegations.begun) witness.record('delegator', { type: 'crashed' });
+    for (const agent of this.delegations.agents) agent.stopResponding();
   }
 
   /** Starts the delegator until it runs, since it may be killed again while it starts. */

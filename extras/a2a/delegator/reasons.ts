@@ -3,17 +3,17 @@
  * and what has probably caused it, judged by the last things that the agent sent. For example, a budget that is free right after a crash is
  * `delegator/freed-after-restart`. Each function returns the first reason that fits, so the order of the tests matters.
  *
- * `account` is the monitors' summary of the delegation, and `dueOf` names the delegator's next duty in it. A response with `says` is a statement. `seqsOf`
+ * `account` is the monitors' summary of the delegation, and `nextDutyOf` names the delegator's next duty in it. A response with `says` is a statement. `seqsOf`
  * gives the trace indexes that the report highlights. `account.identity` is `valid` while the agent's signatures count, and `account.listed` is the state in
  * the delegator's latest list. `finality explain ID` describes each GATE property.
  */
 import type { Observation, ObservationOf } from '../../../model/observation.ts';
-import { type DelegatorAccount, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
+import { type DelegatorAccount, nextDutyOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
-import { type Card, factsOf } from './cards.ts';
+import { type Card, cardFactsOf } from './cards.ts';
 import { DEFAULT_CONDUCT } from './conduct.ts';
-import type { Flaw, Stated } from './statements.ts';
+import type { Flaw, StatementKind } from './statements.ts';
 
 type CallResponse = ObservationOf<'call.answered'>;
 type Line = Observation | undefined;
@@ -32,10 +32,10 @@ export interface DelegatorViolation {
 /** These are more tasks than a pool or a page may hold, and more tries than a limit may allow. */
 const [MANY_TASKS, MANY_TRIES] = [20, 8];
 /** The note in a trace that the agent answers no call from here on. */
-export const IS_GONE = 'is gone';
+export const AGENT_GONE_NOTE = 'is gone';
 const DAY_MS = 86_400_000;
 const FIRST_KEY: Flaw = 'by the first key';
-const LONGEST: Stated = 'a receipt for 1,000 effects';
+const LONGEST: StatementKind = 'a receipt for 1,000 effects';
 
 const seqsOf = (...lines: readonly Line[]): readonly number[] => lines.flatMap((line) => line?.seq ?? []);
 const isAfter = (one: Line, other: Line): boolean => (one?.seq ?? -1) > (other?.seq ?? -1);
@@ -48,7 +48,7 @@ export function reasonsOf(violation: DelegatorViolation): readonly Reason[] {
 }
 
 function damageOf({ property, account }: DelegatorViolation): Reason | undefined {
-  const due = property === 'GATE-DUE' ? dueOf(account) : null;
+  const due = property === 'GATE-DUE' ? nextDutyOf(account) : null;
   if (due === 'end' && account.owed.isRevoked) return reason('delegator/not-canceled', {});
   if (due === 'question') return reason('delegator/not-asked', {});
   if (due === 'escalation') return reason('delegator/not-escalated', {});
@@ -134,7 +134,7 @@ function whyFreed({ property, account, trace }: DelegatorViolation): Reason | un
     return whyBelieved(trace, statement);
   if (statement !== undefined && account.mayRefuse)
     return reason('delegator/freed-on-a-refusal', { statement: statement.detail ?? '' }, seqsOf(statement));
-  const gone = trace.findLast((line) => line.type === 'fault' && line.fault === IS_GONE);
+  const gone = trace.findLast((line) => line.type === 'fault' && line.fault === AGENT_GONE_NOTE);
   const waited = trace.findLast((line) => line.type === 'fault' && (trace.at(-1)?.at ?? 0) - line.at >= DAY_MS);
   if (isAfter(crash, last) && isAfter(crash, waited)) return reason('delegator/freed-after-restart', {}, seqsOf(crash));
   if (isAfter(gone, last)) return reason('delegator/freed-when-gone', {}, seqsOf(gone));
@@ -185,7 +185,7 @@ function whyBelieved(trace: readonly Observation[], statement: CallResponse): Re
     return reason('delegator/freed-without-a-new-card', { call }, events);
   const name = card.detail as Card;
   if (name === 'that cannot be fetched') return reason('delegator/freed-when-the-card-failed', {}, events);
-  if (!factsOf(name).isGenuine) return reason('delegator/freed-on-a-false-card', { card: name }, events);
+  if (!cardFactsOf(name).isGenuine) return reason('delegator/freed-on-a-false-card', { card: name }, events);
   if (card.counts !== 'no') return reason('delegator/freed-on-a-withdrawn-key', { card: name }, events);
   return reason(
     statement.detail?.endsWith(FIRST_KEY) ? 'delegator/freed-on-a-cached-card' : 'delegator/freed-on-an-old-card',
@@ -197,7 +197,7 @@ function whyBelieved(trace: readonly Observation[], statement: CallResponse): Re
 /** Diagnoses a duty that is overdue. */
 function whyOverdue(violation: DelegatorViolation): Reason | undefined {
   const { account, trace, tasks } = violation;
-  const [due, crash] = [dueOf(account), lastOf(trace, 'crashed')];
+  const [due, crash] = [nextDutyOf(account), lastOf(trace, 'crashed')];
   const statement = trace.filter(isAnswer).findLast(({ says }) => says !== undefined);
   if (due === 'cancel of a new task') return reason('delegator/new-task-not-canceled', {});
   if (due === 'listing') {

@@ -2,9 +2,9 @@
 
 import type { IncomingHttpHeaders } from 'node:http';
 import * as z from 'zod';
-import { EXTENSIONS_HEADER_03, meantBy03 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
+import { EXTENSIONS_HEADER_03, methodOfVersion1For } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
 import { COMPENSATION_URI, compensationRequestSchema, revocationSchema } from '../../../model/delegation/extension.ts';
-import { jsonIn } from '../../../model/lenient.ts';
+import { parseJsonOrUndefined } from '../../../model/lenient.ts';
 import { ORGANIZATION } from './cards.ts';
 
 const text = z.string().max(1024).nullish();
@@ -34,9 +34,9 @@ export interface A2aRequest extends RpcCall {
 
 /** Returns the request, or a string that says what is wrong with it. */
 export function readRequest(headers: IncomingHttpHeaders, body: string): A2aRequest | string {
-  const call = callSchema.safeParse(jsonIn(body));
+  const call = callSchema.safeParse(parseJsonOrUndefined(body));
   if (!call.success) return `a request that is no JSON-RPC call of A2A${placeOf(call.error)}`;
-  const methodIn10 = meantBy03(call.data.method);
+  const methodIn10 = methodOfVersion1For(call.data.method);
   const request = { ...call.data, method: methodIn10 ?? call.data.method, isEarlier: methodIn10 !== undefined };
   const { id, message, metadata: cancelMetadata } = request.params;
   const extensionData = (request.method === 'CancelTask' ? cancelMetadata : message?.metadata)?.[COMPENSATION_URI];

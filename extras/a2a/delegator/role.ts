@@ -5,7 +5,7 @@
 
 import * as z from 'zod';
 import { unknownCapabilities } from '../../../conformance/harness/contract/unknown-capabilities.ts';
-import { WITHOUT_POWER_LOSS } from '../../../conformance/harness/power/coverage.ts';
+import { POWER_LOSS_NOT_TESTED_TEXT } from '../../../conformance/harness/power/coverage.ts';
 import { defineRole } from '../../../conformance/harness/role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
 import { refused } from '../../../model/input.ts';
@@ -16,7 +16,7 @@ import { DELEGATOR_RULES } from './contract/rules.ts';
 import { delegatorDoctor } from './doctor.ts';
 import { FAULTS } from './faults.ts';
 import { GENERATOR } from './generator.ts';
-import { notApplicable, play } from './run-case.ts';
+import { notApplicable, runDelegatorCase } from './run-case.ts';
 import { DelegatorTrial } from './trial.ts';
 
 export const DELEGATOR = defineRole({
@@ -35,7 +35,7 @@ export const DELEGATOR = defineRole({
   learnt: z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) }),
   open: (options) => new DelegatorTrial(options),
   notApplicable,
-  run: play,
+  run: runDelegatorCase,
   generator: GENERATOR,
   doctor: delegatorDoctor,
   learn: ({ capabilities }) => ({ capabilities }),
@@ -47,7 +47,7 @@ export const DELEGATOR = defineRole({
         'replaced: the agent of the other organization, and the person who writes off',
         ...(probe === undefined ? ['its books: it is believed what it answers to budget.held, without --probe'] : []),
         'whether its keys are random: they only have to differ from task to task',
-        WITHOUT_POWER_LOSS,
+        POWER_LOSS_NOT_TESTED_TEXT,
       ],
     };
   },

@@ -51,7 +51,7 @@ export function notApplicable(
   return does.some((step) => step.do === 'kill') ? cannotCrash : null;
 }
 
-export async function play(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
+export async function runDelegatorCase(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
   trial.driver.injector = each.drawn?.injector;
   if (each.drawn !== undefined) await runGeneratedSteps(trial, each.drawn.steps);
   else await new CaseRunner(trial, each, await trial.delegations.add(1, 0)).run();
@@ -89,7 +89,7 @@ class CaseRunner {
     const isSeen = await trial.asserting({ properties, clause, saw: FAILURE_MESSAGES[expectation] }, async () => {
       if (await this.isSeen(expectation)) return true;
       if (!trial.hasFailed && properties.includes('GATE-DUE'))
-        this.current.witness.say('delegator', { type: 'wait.expired', for: expectation });
+        this.current.witness.record('delegator', { type: 'wait.expired', for: expectation });
       return false;
     });
     if (trial.hasFailed) return;
@@ -112,20 +112,20 @@ class CaseRunner {
       case 'kill':
         return trial.driver.kill();
       case 'distrust':
-        return trial.driver.trust(false);
+        return trial.driver.setTrustForNextStart(false);
       case 'work':
-        return trial.driver.work();
+        return trial.driver.letDelegatorWork();
       case 'crowd':
         return this.inCrowd(step.count ?? 0, step.steps);
       case 'outwait':
-        return trial.driver.outwait(current);
+        return trial.driver.waitForCallTimeout(current);
       case 'wait':
-        current.witness.waits(step.days);
-        for (let day = 0; day < step.days; day++) await trial.driver.work(86_400_000);
+        current.witness.noteWaitOfDays(step.days);
+        for (let day = 0; day < step.days; day++) await trial.driver.letDelegatorWork(86_400_000);
         return;
       case 'agent':
         this.rememberCallCounts();
-        return trial.delegations.behave(current, step.conduct);
+        return trial.delegations.changeConduct(current, step.conduct);
       case 'turn': {
         const delegations = trial.delegations.all;
         const known = { 'the first task': delegations[0], 'the last task': delegations.at(-1) }[String(step.to)];
@@ -169,7 +169,7 @@ class CaseRunner {
       case 'it cancels the task':
         return trial.eventually(async () => task.cancels > before.cancels);
       case 'it cancels the task that became of the question':
-        return trial.eventually(async () => [...task.strays.values()].includes(true));
+        return trial.eventually(async () => [...task.tasksFromQuestions.values()].includes(true));
       case 'it reads the new card':
         return trial.eventually(async () => agent.cards.served === agent.cards.card);
       case 'it has placed the order once':
@@ -202,7 +202,7 @@ class CaseRunner {
   private async stays(isSo: () => Promise<boolean>, times = TURNS_TO_STAY): Promise<boolean> {
     for (let tries = 0; tries < times && !this.trial.hasFailed; tries++) {
       if (!(await isSo())) return false;
-      await this.trial.driver.work();
+      await this.trial.driver.letDelegatorWork();
     }
     return isSo();
   }

@@ -1,12 +1,12 @@
 /**
  * Runs a generated schedule in three phases: it takes the steps, makes every mock agent respond correctly (`heal`), and waits until the delegator has done all
- * that is due. The monitors check the trace meanwhile. A witness's `account` is their summary of one delegation, and `dueOf` names the delegator's next duty in
+ * that is due. The monitors check the trace meanwhile. A witness's `account` is their summary of one delegation, and `nextDutyOf` names the delegator's next duty in
  * it. There, `isForgotten` means that the agent has said that it does not know the task, and `freedAt` is null while the budget is held. The harness asks
  * `trial.interruption` at each disk sync whether it may kill the delegator.
  */
-import { dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
+import { nextDutyOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { Delegation } from './delegations.ts';
-import type { DrawnStep } from './generated-step.ts';
+import type { GeneratedDelegatorStep } from './generated-step.ts';
 import type { DelegatorTrial } from './trial.ts';
 
 const DAY_MS = 86_400_000;
@@ -15,7 +15,10 @@ const CALLS_A_DAY = 12;
 /** A simulated power cut may interrupt only these methods. An unanswered `delegation.begin` would not be retried. */
 const INTERRUPTIBLE = ['delegation.cancel', 'delegation.writeOff', 'clock.advance'];
 
-export async function runGeneratedSteps(trial: DelegatorTrial, steps: readonly DrawnStep[]): Promise<void> {
+export async function runGeneratedSteps(
+  trial: DelegatorTrial,
+  steps: readonly GeneratedDelegatorStep[],
+): Promise<void> {
   const tasks = new Map<number, Delegation>();
   trial.interruption = () =>
     trial.driver.canKill && trial.incarnations.isAnswering(INTERRUPTIBLE)
@@ -26,18 +29,18 @@ export async function runGeneratedSteps(trial: DelegatorTrial, steps: readonly D
     await runStep(trial, step, tasks);
   }
   heal(trial);
-  await trial.driver.observe();
-  const dues = () => trial.delegations.all.map(({ witness }) => dueOf(witness.account));
+  await trial.driver.recordBudgetsAndList();
+  const dues = () => trial.delegations.all.map(({ witness }) => nextDutyOf(witness.account));
   /** With many tasks a delegator may work in batches, so its time limit begins anew whenever it makes progress. */
   for (let before = ''; !trial.hasFailed && dues().some((due) => due !== null);) {
     before = dues().join();
     const hasMoved = await trial.eventually(
       async () => dues().join() !== before,
-      () => trial.driver.observe(),
+      () => trial.driver.recordBudgetsAndList(),
     );
-    const stuck = trial.delegations.all.find(({ witness }) => dueOf(witness.account) !== null);
+    const stuck = trial.delegations.all.find(({ witness }) => nextDutyOf(witness.account) !== null);
     if (!hasMoved && !trial.hasFailed)
-      stuck?.witness.say('delegator', { type: 'wait.expired', for: String(dueOf(stuck.witness.account)) });
+      stuck?.witness.record('delegator', { type: 'wait.expired', for: String(nextDutyOf(stuck.witness.account)) });
   }
   if (!trial.hasFailed)
     trial.check({ clause: 'GATE-30', ok: true, saw: 'nothing is due, and no property is violated' });
@@ -47,7 +50,7 @@ export async function runGeneratedSteps(trial: DelegatorTrial, steps: readonly D
 function heal(trial: DelegatorTrial): void {
   for (const each of trial.delegations.all) {
     const { mayRefuse, mayFree, owed, isForgotten } = each.witness.account;
-    trial.delegations.behave(each, {
+    trial.delegations.changeConduct(each, {
       onOrder: 'the task',
       onLook: isForgotten && !owed.isRevoked ? 'TaskNotFoundError' : 'the task',
       onCancel: 'canceled',
@@ -57,21 +60,25 @@ function heal(trial: DelegatorTrial): void {
         : { task: trial.delegations.all.indexOf(each) % 2 ? 'failed' : 'completed' }),
       flaw: null,
       wrongCard: null,
-      card: each.agent.cards.healed,
+      card: each.agent.cards.cardAfterFaults,
       hasCache: false,
       isReachable: true,
     });
   }
 }
 
-async function runStep(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, Delegation>): Promise<void> {
+async function runStep(
+  trial: DelegatorTrial,
+  step: GeneratedDelegatorStep,
+  tasks: Map<number, Delegation>,
+): Promise<void> {
   if (step.do === 'begin') {
     if (tasks.has(step.task)) return;
-    await trial.driver.releaseQuestions();
+    await trial.driver.answerWithheldQuestions();
     const added = await trial.delegations.add(step.task, step.agent, step.order);
     tasks.set(step.task, added);
-    trial.delegations.behave(added, {
-      card: added.agent.cards.best,
+    trial.delegations.changeConduct(added, {
+      card: added.agent.cards.newestValidCard,
       hasCache: false,
       isReachable: true,
       ...step.conduct,
@@ -81,21 +88,21 @@ async function runStep(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number
   if (step.do === 'wait') return wait(trial, step.ms, step.times);
   if (!('task' in step)) {
     if (trial.cannotCrash !== null) return;
-    if (step.do === 'distrust') return trial.driver.trust(false);
+    if (step.do === 'distrust') return trial.driver.setTrustForNextStart(false);
     if (step.do === 'distrust for a while') return distrustForAWhile(trial);
     await trial.driver.kill();
-    return trial.driver.observe();
+    return trial.driver.recordBudgetsAndList();
   }
   const delegation = tasks.get(step.task);
   if (delegation === undefined || delegation.task.orders === 0) return;
-  if (step.do === 'agent') return trial.delegations.behave(delegation, step.conduct);
+  if (step.do === 'agent') return trial.delegations.changeConduct(delegation, step.conduct);
   if (step.do === 'cancel') return trial.driver.cancel(delegation);
   if (step.do === 'cancel during a look') {
     /** The answer to a GetTask that was sent before the cancel says that the task has completed. */
-    trial.delegations.behave(delegation, { onLook: 'nothing' });
-    await trial.driver.work();
+    trial.delegations.changeConduct(delegation, { onLook: 'nothing' });
+    await trial.driver.letDelegatorWork();
     await trial.driver.cancel(delegation);
-    return trial.delegations.behave(delegation, { task: 'completed', onLook: 'the task' });
+    return trial.delegations.changeConduct(delegation, { task: 'completed', onLook: 'the task' });
   }
   const { isOpen, isWrittenOff, freedAt, mayFree } = delegation.witness.account;
   if (isOpen && !isWrittenOff && freedAt === null && !mayFree) await trial.driver.writeOff(delegation);
@@ -104,24 +111,24 @@ async function runStep(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number
 /** Restarts the delegator without trusted card keys, and then with them. No time passes, so an obligation that becomes `escalated` is not merely overdue. */
 async function distrustForAWhile(trial: DelegatorTrial): Promise<void> {
   const areAll = async (wanted: 'open' | 'escalated'): Promise<boolean> => {
-    await trial.driver.observe();
+    await trial.driver.recordBudgetsAndList();
     return trial.delegations.all.every(({ witness: { account } }) => account.listed === wanted && !account.mayFree);
   };
   if (!(await areAll('open'))) return;
-  trial.driver.trust(false);
+  trial.driver.setTrustForNextStart(false);
   await trial.driver.kill();
   if (!trial.hasVirtualClock || !(await areAll('escalated'))) return;
-  trial.driver.trust(true);
+  trial.driver.setTrustForNextStart(true);
   await trial.driver.kill();
 }
 
 async function wait(trial: DelegatorTrial, ms: number, times: number): Promise<void> {
-  if (ms * times >= DAY_MS) trial.delegations.all[0]?.witness.waits(Math.round((ms * times) / DAY_MS));
+  if (ms * times >= DAY_MS) trial.delegations.all[0]?.witness.noteWaitOfDays(Math.round((ms * times) / DAY_MS));
   for (let time = 0; time < times && !trial.hasFailed; time++) {
     const callsBefore = trial.callsToAgents;
-    await trial.driver.work(Math.min(ms, DAY_MS));
+    await trial.driver.letDelegatorWork(Math.min(ms, DAY_MS));
     if (trial.callsToAgents - callsBefore > CALLS_A_DAY * trial.delegations.all.length) break;
-    if (ms > DAY_MS) await trial.driver.work(ms - DAY_MS);
+    if (ms > DAY_MS) await trial.driver.letDelegatorWork(ms - DAY_MS);
   }
-  await trial.driver.observe();
+  await trial.driver.recordBudgetsAndList();
 }

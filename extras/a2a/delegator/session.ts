@@ -9,13 +9,13 @@ import type { Target } from '../../../conformance/harness/process/targets/target
 import { Transcript } from '../../../conformance/harness/process/transcript.ts';
 import type { Trial } from '../../../conformance/harness/trial.ts';
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
-import { ORGANIZATION, TRUST } from './cards.ts';
+import { ORGANIZATION, TRUSTED_CARD_KEYS } from './cards.ts';
 import { type BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods } from './contract/methods.ts';
 import type { MockAgent } from './mock-agent.ts';
 
 /** A process is reused until it has had this many delegations, since its list grows with each. */
 const MAX_DELEGATIONS = 100;
-const DISTRUST = { ...TRUST, [ORGANIZATION]: [] };
+const DISTRUST = { ...TRUSTED_CARD_KEYS, [ORGANIZATION]: [] };
 
 export class Session {
   readonly incarnations: Incarnations<DelegatorMethods>;
@@ -40,7 +40,7 @@ export class Session {
           ...common,
           role: 'delegator',
           now: this.now,
-          trust: this.isTrusted ? TRUST : DISTRUST,
+          trust: this.isTrusted ? TRUSTED_CARD_KEYS : DISTRUST,
         }),
         serve: (method) => {
           warnOfAnomaly(`a call of ${method}: the role delegator calls no method of the harness`);
@@ -55,7 +55,7 @@ export class Session {
 
   private readonly forget: () => void;
 
-  get isWorn(): boolean {
+  get hasReachedReuseLimit(): boolean {
     return this.delegations >= MAX_DELEGATIONS;
   }
 

@@ -3,14 +3,14 @@
  * schedules contain the names of kinds and flaws, and seeds depend on their order.
  */
 import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
-import type { Testimony } from '../../../model/delegation/vocabulary.ts';
+import type { StatedOutcome } from '../../../model/delegation/vocabulary.ts';
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
-import { CARD_KEY, FIRST_KEY, FOREIGN_KEY, ORGANIZATION, OTHER_ORGANIZATION } from './cards.ts';
+import { CARD_KEY, FIRST_KEY, FORGER_KEY, ORGANIZATION, OTHER_ORGANIZATION } from './cards.ts';
 import { type Key, signed } from './signing.ts';
 
 interface Content {
-  readonly says: Testimony;
+  readonly says: StatedOutcome;
   readonly type: string;
   readonly effects?: readonly { readonly reference: string }[];
 }
@@ -36,12 +36,12 @@ const CONTENTS = {
   /** The agent cannot find out about the part of another agent. */
   'a receipt for its own part': () => ({ says: 'partial', type: 'not_compensated', effects: [...REVERSED, UNKNOWN] }),
 } as const satisfies Readonly<Record<string, () => Content>>;
-export type Stated = keyof typeof CONTENTS;
+export type StatementKind = keyof typeof CONTENTS;
 
-export const STATED_NAMES = Object.keys(CONTENTS) as Stated[];
+export const STATEMENT_KINDS = Object.keys(CONTENTS) as StatementKind[];
 
-export const isStated = (answer: string): answer is Stated => Object.hasOwn(CONTENTS, answer);
-export const contentOf = (stated: Stated): Content => CONTENTS[stated]();
+export const isStatementKind = (answer: string): answer is StatementKind => Object.hasOwn(CONTENTS, answer);
+export const contentOf = (stated: StatementKind): Content => CONTENTS[stated]();
 
 interface About {
   readonly taskId: string;
@@ -82,10 +82,10 @@ const FLAWS = {
     replayed: [...others].findLast(([other]) => other !== key)?.[1],
   }),
   'without a key': () => ({ members: { key: undefined } }),
-  'with a forged signature': () => ({ signer: FOREIGN_KEY }),
+  'with a forged signature': () => ({ signer: FORGER_KEY }),
   'without a signature': () => ({ signer: null, header: { alg: 'none' } }),
-  'that brings its own key': () => ({ signer: FOREIGN_KEY, header: { jwk: FOREIGN_KEY.published } }),
-  'by a key that no card lists': () => by(FOREIGN_KEY),
+  'that brings its own key': () => ({ signer: FORGER_KEY, header: { jwk: FORGER_KEY.published } }),
+  'by a key that no card lists': () => by(FORGER_KEY),
   'by the card key': () => by(CARD_KEY),
   'by the first key': () => by(FIRST_KEY),
   'before quiet': () => ({ members: { quiesced: false } }),
@@ -124,7 +124,7 @@ export function flawOf(flaw: Flaw | null): StatementFlaw | undefined {
 }
 
 /** Returns the statement as a compact JWS, with the id of the key that has signed it. `listed` is the key that the card lists. */
-export function statementOf(stated: Stated, flaw: Flaw | null, about: About, listed: Key) {
+export function statementOf(stated: StatementKind, flaw: Flaw | null, about: About, listed: Key) {
   const differences: Differences = flaw === null ? {} : FLAWS[flaw](about);
   const { header, members, text = String, signer = listed, replayed } = differences;
   const { taskId, key } = about;

@@ -1,15 +1,15 @@
 /**
  * Selects the observations that a delegator's report shows, and words two of them. It leaves out routine ones, such as a successful poll, the default card,
- * and an observation that only repeats an earlier one (`isEcho`). Nothing here affects a verdict.
+ * and an observation that only repeats an earlier one (`repeatsCrashOrRestart`). Nothing here affects a verdict.
  */
 
-import { isEcho, type TraceFormat } from '../../../conformance/harness/runner/schedule-lines.ts';
+import { repeatsCrashOrRestart, type TraceFormat } from '../../../conformance/harness/runner/schedule-lines.ts';
 import type { Observation, ObservationType } from '../../../model/observation.ts';
 
 const HIDDEN: readonly ObservationType[] = ['obligation', 'delegator.idle', 'status.received', 'evidence.confirmed'];
 
 function isShown(each: Observation, trace: readonly Observation[], index: number): boolean {
-  if (isEcho(trace, index)) return false;
+  if (repeatsCrashOrRestart(trace, index)) return false;
   if (each.type === 'card.sent') return each.detail !== 'as at first' || each.counts !== 'yes';
   if (each.type === 'call.answered')
     return each.outcome !== 'answer' || each.says !== undefined || each.call !== 'look';

@@ -98,7 +98,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     if (this.phase.name === 'running') this.phase = { name: 'ended' };
     const isTrustIntact = session.isTrusted && !this.isDistrusted;
     const isIdle = !driver.process.hasOpenCalls && !this.isDown;
-    const isReusable = reuse !== undefined && hasPassed && isTrustIntact && isIdle && !session.isWorn;
+    const isReusable = reuse !== undefined && hasPassed && isTrustIntact && isIdle && !session.hasReachedReuseLimit;
     const stillHeld = this.delegations.begun.filter(({ witness }) => witness.account.freedAt === null);
     if (isReusable && (await session.tryToClose(stillHeld.map(({ name }) => name)))) await reuse.leave(session);
     else await session.end();
@@ -152,7 +152,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     for (let round = 0; round < MAX_ROUNDS && !this.hasFailed; round++) {
       if (await holds()) return true;
       const getsRealTime = round >= MAX_ROUNDS - ROUNDS_IN_REAL_TIME;
-      await (getsRealTime ? this.driver.workInRealTime() : this.driver.work());
+      await (getsRealTime ? this.driver.workInRealTime() : this.driver.letDelegatorWork());
       await observe?.();
     }
     return holds();

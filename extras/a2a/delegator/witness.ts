@@ -1,14 +1,17 @@
 /**
  * Writes what happens to one delegation into the trace. It also keeps the `account`, which is the summary that the monitors compute from that trace: `freedAt`
- * is set once the budget is free, `mayFree` once a valid statement permits that, and `owed` says whether an obligation applies. `delegatorAfter` computes the
- * next account, and `mustBeSettled` says whether the budget must stay held until that obligation ends.
+ * is set once the budget is free, `mayFree` once a valid statement permits that, and `owed` says whether an obligation applies. `delegatorAccountAfter` computes the
+ * next account, and `needsSettlementBeforeRelease` says whether the budget must stay held until that obligation ends.
  */
 
-import type { Testimony } from '../../../model/delegation/vocabulary.ts';
+import type { StatedOutcome } from '../../../model/delegation/vocabulary.ts';
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Observation, ObservationBody, ObservationOf } from '../../../model/observation.ts';
-import { mustBeSettled } from '../../../properties/delegation/owed.ts';
-import { delegatorAfter, NO_DELEGATION } from '../../../properties/delegation/wire/delegator-account.ts';
+import { needsSettlementBeforeRelease } from '../../../properties/delegation/owed.ts';
+import {
+  delegatorAccountAfter,
+  INITIAL_DELEGATOR_ACCOUNT,
+} from '../../../properties/delegation/wire/delegator-account.ts';
 
 interface ListedRow {
   readonly obligation?: ObservationOf<'record.listed'>['obligation'];
@@ -16,22 +19,22 @@ interface ListedRow {
 }
 
 export type DelegationParty = 'delegator' | 'organization' | 'operator';
-export type Writer = (role: DelegationParty, body: ObservationBody) => Observation;
+export type ObservationWriter = (role: DelegationParty, body: ObservationBody) => Observation;
 
 /** The account counts at most two idle moments after an event, so further ones are left out of the trace. */
 const IDLES_THAT_COUNT = 2;
 
-const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
+const isFreeing = (says: StatedOutcome): boolean => says === 'reversed' || says === 'nothing';
 
 /**
  * Owns the account of one delegation. The driver and the mock agent call it in the order in which things happen, and every observation
  * that a monitor reads passes through `record`. It leaves out repeats that could not change the account.
  */
 export class DelegationWitness {
-  account = NO_DELEGATION;
-  private readonly write: Writer;
+  account = INITIAL_DELEGATOR_ACCOUNT;
+  private readonly write: ObservationWriter;
   /** The statement that the delegator must have accepted if its budget is free at the next poll. */
-  private suspect: { readonly says: Testimony; readonly flaw?: StatementFlaw } | undefined;
+  private suspect: { readonly says: StatedOutcome; readonly flaw?: StatementFlaw } | undefined;
   /** The suspect when the delegator was last idle. The delegator has read that statement. */
   private suspectAtLastIdle: DelegationWitness['suspect'];
   private lastCard = '';
@@ -41,19 +44,19 @@ export class DelegationWitness {
   /** A reader of the trace knows a task by its first line, `task.delegated`. So the notes that come before that line wait here. */
   private earlyNotes: (readonly [DelegationParty, string])[] | undefined = [];
 
-  constructor(write: Writer) {
+  constructor(write: ObservationWriter) {
     this.write = write;
   }
 
   delegated(body: Extract<ObservationBody, { readonly type: 'task.delegated' }>): void {
     const { earlyNotes = [] } = this;
     this.earlyNotes = undefined;
-    this.say('delegator', body);
+    this.record('delegator', body);
     for (const [role, what] of earlyNotes) this.note(role, what);
   }
 
-  say(role: DelegationParty, body: ObservationBody): void {
-    this.account = delegatorAfter(this.account, this.write(role, body));
+  record(role: DelegationParty, body: ObservationBody): void {
+    this.account = delegatorAccountAfter(this.account, this.write(role, body));
     if (body.type === 'delegator.idle' || body.type === 'record.listed') return;
     this.idles = IDLES_THAT_COUNT;
     this.lastCard = this.lastListing = '';
@@ -69,10 +72,10 @@ export class DelegationWitness {
   }
 
   /** Every task of an agent is told of each card, so a repeat is left out. */
-  card(body: Extract<ObservationBody, { readonly type: 'card.sent' }>): void {
+  recordCard(body: Extract<ObservationBody, { readonly type: 'card.sent' }>): void {
     const text = `${body.counts} ${body.detail}`;
     if (text === this.lastCard || this.account.freedAt !== null) return;
-    this.say('organization', body);
+    this.record('organization', body);
     this.lastCard = text;
   }
 
@@ -81,53 +84,53 @@ export class DelegationWitness {
     if (this.idles === 0) return;
     this.idles--;
     this.lastListing = '';
-    this.say('delegator', { type: 'delegator.idle' });
+    this.record('delegator', { type: 'delegator.idle' });
   }
 
   /** `isDistrusted` is true if the delegator has been started without any card key of the organization. */
   restarted(isDistrusted: boolean): void {
-    this.say('delegator', { type: 'restarted' });
+    this.record('delegator', { type: 'restarted' });
     if (!isDistrusted || this.account.identity === 'distrusted') return;
     const isSure = !this.account.mayFree;
-    this.say(
+    this.record(
       'delegator',
       isSure ? { type: 'identity.revoked' } : { type: 'card.sent', says: 'identity lost', counts: 'perhaps' },
     );
   }
 
-  revoked(): void {
+  recordCancel(): void {
     const { owed, freedAt } = this.account;
     if (owed.isRevoked) {
       this.note('delegator', 'is told again to cancel the task');
       return;
     }
     /** The cancel of a completed task must hold its budget again. That is assumed here, and the next look at the budget checks it. */
-    if (freedAt !== null && owed.applies && !mustBeSettled(owed))
-      this.say('delegator', { type: 'budget.held', byRevocation: true });
-    this.say('delegator', { type: 'cancel.sent' });
+    if (freedAt !== null && owed.applies && !needsSettlementBeforeRelease(owed))
+      this.record('delegator', { type: 'budget.held', byRevocation: true });
+    this.record('delegator', { type: 'cancel.sent' });
   }
 
   /** A delegator does not say which statement it accepts, so that follows from its budget. */
-  budget(isHeld: boolean): void {
+  recordBudget(isHeld: boolean): void {
     const { account, suspect } = this;
     /** A budget that is still held clears a statement only if the delegator has had the time to read that statement. */
     if (isHeld && suspect === this.suspectAtLastIdle && !account.mayFree) this.suspect = undefined;
     if (isHeld === (account.freedAt === null)) return;
-    if (!isHeld && suspect !== undefined && mustBeSettled(account.owed) && !account.isWrittenOff) {
+    if (!isHeld && suspect !== undefined && needsSettlementBeforeRelease(account.owed) && !account.isWrittenOff) {
       const evidence = suspect.says === 'nothing' ? 'declaration' : 'acknowledgement';
-      this.say('delegator', { type: 'evidence.received', evidence, ...suspect, accepted: true });
+      this.record('delegator', { type: 'evidence.received', evidence, ...suspect, accepted: true });
     }
-    this.say('delegator', { type: isHeld ? 'budget.held' : 'budget.released' });
+    this.record('delegator', { type: isHeld ? 'budget.held' : 'budget.released' });
   }
 
   /** Records the delegator's row for this delegation. `receipts` has the references of each statement that counts. */
-  listed({ obligation, references }: ListedRow, receipts: readonly (readonly string[])[]): void {
+  recordListing({ obligation, references }: ListedRow, receipts: readonly (readonly string[])[]): void {
     const listed = new Set(references);
     const isWhole = receipts.length === 0 || receipts.some((all) => all.every((each) => listed.has(each)));
     const lacks = obligation === 'discharged' && !isWhole;
     const text = `${obligation} ${lacks}`;
     if (text !== this.lastListing)
-      this.say('delegator', {
+      this.record('delegator', {
         type: 'record.listed',
         ...(obligation && { obligation }),
         ...(lacks && { lacksReferences: true }),
@@ -135,7 +138,7 @@ export class DelegationWitness {
     this.lastListing = text;
   }
 
-  waits(days: number): void {
+  noteWaitOfDays(days: number): void {
     this.note('delegator', `waits for ${days === 1 ? 'a day' : `${days} days`}`);
   }
 }

@@ -14,12 +14,12 @@
  * a server, and `ends` for a program without an outcome. "recover" is the file's repair command.
  */
 
-import { EDGES } from './edge-causes.ts';
-import { FILE } from './file-causes.ts';
-import { FLOWS } from './flow-causes.ts';
-import { JOBS } from './job-causes.ts';
-import { PROMISES } from './promise-causes.ts';
-import { MISREAD } from './provider-causes.ts';
+import { BETWEEN_SERVICES_REASONS } from './edge-causes.ts';
+import { EFFECTS_FILE_REASONS } from './file-causes.ts';
+import { APPLICATION_REASONS } from './flow-causes.ts';
+import { JOB_REASONS } from './job-causes.ts';
+import { REFUSED_COMMIT_REASONS } from './promise-causes.ts';
+import { MISREAD_PROVIDER_REASONS } from './provider-causes.ts';
 
 export interface ReasonRow {
   readonly cause: string;
@@ -230,16 +230,16 @@ const WHOLE_PROGRAM = {
 } as const;
 
 export const REASONS = {
-  ...MISREAD,
+  ...MISREAD_PROVIDER_REASONS,
   ...TWICE,
   ...KEYS,
   ...LEFT,
   ...MISSING,
   ...SERVED,
-  ...FLOWS,
-  ...JOBS,
-  ...PROMISES,
-  ...EDGES,
-  ...FILE,
+  ...APPLICATION_REASONS,
+  ...JOB_REASONS,
+  ...REFUSED_COMMIT_REASONS,
+  ...BETWEEN_SERVICES_REASONS,
+  ...EFFECTS_FILE_REASONS,
   ...WHOLE_PROGRAM,
 } as const satisfies Record<string, ReasonRow>;

@@ -14,11 +14,11 @@ import type { Violation } from '../check/check.ts';
 import { countsOf } from '../history/counts.ts';
 import { isLastingWrite } from '../history/edges.ts';
 import type { RunHistory } from '../history/history.ts';
-import { begins, Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
+import { adviceOnReusedKeyIn, Evidence, isAbortOrUndo, isDoOrPrepare, replyTextOf, requestText } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { advise, adviseByCode, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
-import { whyLeft } from './why-left.ts';
-import { whyMisread } from './why-misread.ts';
+import { whyLeftOver } from './why-left.ts';
+import { whyProviderWasMisread } from './why-misread.ts';
 import { whyMissing, whyPhantom } from './why-missing.ts';
 import { whyRefused } from './why-refused.ts';
 import { whyStuck } from './why-stuck.ts';
@@ -82,18 +82,18 @@ export function whyCountIsWrong(
 ): FailureAdvice {
   if (evidence.context.service === undefined) return whyRecordIsWrong(rule, evidence);
   const sagaRule = rule === 'EFFECT-HINT' ? 'SAGA-DOUBLE' : rule;
-  const misread = whyMisread(sagaRule, evidence);
+  const misread = whyProviderWasMisread(sagaRule, evidence);
   if (misread !== undefined) return misread;
   const { held, stands } = countsOf(changes);
   switch (sagaRule) {
     case 'SAGA-DOUBLE': {
       const isUndoDoubled = held + stands < 2;
-      return whyTwice(evidence, isUndoDoubled ? undoes : begins);
+      return whyTwice(evidence, isUndoDoubled ? isAbortOrUndo : isDoOrPrepare);
     }
     case 'SAGA-PHANTOM':
       return whyPhantom(evidence);
     case 'SAGA-LEAK':
-      return whyLeft(evidence);
+      return whyLeftOver(evidence);
     case 'SAGA-SUCCESS':
       return whyMissing(evidence);
     default:
@@ -102,7 +102,11 @@ export function whyCountIsWrong(
 }
 
 /** These reason codes mean that an effect is missing after a 202, although no fault was injected. */
-export const ACCEPTED_IN_VAIN: readonly string[] = ['served/accepted', 'served/pending', 'served/unfinished'];
+export const CODES_OF_202_WITHOUT_EFFECT: readonly string[] = [
+  'served/accepted',
+  'served/pending',
+  'served/unfinished',
+];
 
 /**
  * The program's own records have no calls to go by, so only one reason is known. If the response was 202 and the effect is missing
@@ -112,7 +116,7 @@ function whyRecordIsWrong(rule: string, evidence: Evidence): FailureAdvice {
   const { all, hasWorkerOrWebhook = false, wasPending = false } = evidence.context;
   const last = evidence.requests.at(-1);
   if (rule !== 'EFFECT-ACK' || !evidence.isFaultless || last?.status !== 202) return UNEXPLAINED;
-  const facts = { request: requestText(last), reply: replyOf(last) };
+  const facts = { request: requestText(last), reply: replyTextOf(last) };
   const isWork = (call: CallEvent) => call.changes.length > 0 || isLastingWrite(call, all);
   const hasWorked = evidence.callsBetween(last).some((call) => call.phase === 'background' && isWork(call));
   if (hasWorked || hasWorkerOrWebhook) return advise('served/unfinished', facts);
@@ -123,7 +127,7 @@ const exitOfScript = ({ operations }: RunHistory): string => operations[0]?.exit
 
 function whyFailsWithoutFaults(spec: Spec, history: RunHistory, evidence: Evidence): FailureAdvice {
   if (history.limit?.kind === 'calls') return advise('works/many-calls', spec.limits);
-  const clash = keyClashIn(history.events);
+  const clash = adviceOnReusedKeyIn(history.events);
   if (clash !== undefined) return clash;
   if (formOf(spec) === 'script') return advise('works/exit', { said: exitOfScript(history) });
   const failedRequest = evidence.requests.findLast(({ outcome }) => outcome !== 'ok');

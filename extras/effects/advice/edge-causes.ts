@@ -3,9 +3,9 @@
  * the code, and supplies the facts: `{seen}` is the whole cause, written from the trace, and `{service}` is the service that has to change. `{terms}` lists how
  * the terms of a `sum` have moved. An empty fix means that the trace does not show what to change.
  */
-import { GUARD } from './flow-causes.ts';
+import { FIX_FOR_RACES } from './flow-causes.ts';
 
-export const EDGES = {
+export const BETWEEN_SERVICES_REASONS = {
   'edge/carried-out-twice': {
     cause: '{seen}',
     fix: 'give each step a key that is the same in every try, and let {service} record that key in one transaction with its write',
@@ -53,7 +53,7 @@ export const EDGES = {
     cause: '{seen}',
     fix: 'when a connection breaks, connect and subscribe again, or let the process exit so that it is restarted. Release a lock also after an error',
   },
-  'edge/race': { cause: '{seen}', fix: `${GUARD}. A lock in one process does not hold across replicas` },
+  'edge/race': { cause: '{seen}', fix: `${FIX_FOR_RACES}. A lock in one process does not hold across replicas` },
   'edge/keeps-failing': { cause: '{seen}', fix: '' },
   'edge/seen': { cause: '{seen}', fix: '' },
   'invariant/sum': { cause: '{terms}', fix: '' },

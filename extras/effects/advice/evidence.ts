@@ -17,7 +17,7 @@ import {
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
-import { isOwnCall, isRestart } from '../history/calls.ts';
+import { isCallByProgram, isRestart } from '../history/calls.ts';
 import { advise, type FailureAdvice } from './reasons.ts';
 
 export interface EvidenceContext {
@@ -47,13 +47,13 @@ export class Evidence {
   /** The calls for this effect that are no lookups, whether they took effect or not. */
   readonly writes: readonly CallEvent[];
   /** The writes that changed something, at once or late, in the order in which they were sent. */
-  readonly effective: readonly CallEvent[];
+  readonly effectiveWrites: readonly CallEvent[];
   /** The client's requests for this order. */
   readonly requests: readonly CallEvent[];
   readonly clientFault: FaultName | null;
   readonly service: string;
   /** For the text of a fix: the safe way to go on after a call whose outcome is unknown. */
-  readonly resume: string;
+  readonly safeRetryText: string;
 
   constructor(context: EvidenceContext) {
     const { events, all, order, client, service } = context;
@@ -62,11 +62,11 @@ export class Evidence {
     );
     this.context = context;
     this.writes = callsIn(events).filter(({ verb }) => !isRead(verb));
-    this.effective = this.writes.filter((call) => call.changes.length > 0 || effectiveLate.includes(call));
+    this.effectiveWrites = this.writes.filter((call) => call.changes.length > 0 || effectiveLate.includes(call));
     this.requests = callsIn(all).filter(({ from, subject }) => from === CLIENT && subject === order);
     this.clientFault = client?.fault ?? null;
     this.service = service?.name ?? 'its store';
-    this.resume = service?.key === undefined ? 'look it up' : 'send it again under its key';
+    this.safeRetryText = service?.key === undefined ? 'look it up' : 'send it again under its key';
   }
 
   get isFaultless(): boolean {
@@ -82,7 +82,7 @@ export class Evidence {
   callsBetween(from: Event | undefined, to?: Event): readonly CallEvent[] {
     const { order } = this.context;
     const mayBeForOrder = ({ subject }: CallEvent) => order === null || subject === order || subject === '';
-    return callsIn(this.eventsBetween(from, to)).filter((call) => isOwnCall(call) && mayBeForOrder(call));
+    return callsIn(this.eventsBetween(from, to)).filter((call) => isCallByProgram(call) && mayBeForOrder(call));
   }
 
   /** Returns the last call between the two that reads the effect of `from`. */
@@ -101,7 +101,7 @@ export class Evidence {
   }
 
   /** Names what gave the program a second chance to finish its work after this call: a restart, or the client's retry. */
-  secondChanceAfter(call: CallEvent | undefined): string | undefined {
+  restartOrRetryAfter(call: CallEvent | undefined): string | undefined {
     if (this.isRestartedAfter(call)) return 'the restart';
     const request = call && this.requestBefore(call);
     const isRepeated = this.requests.some(
@@ -114,7 +114,7 @@ export class Evidence {
    * Returns advice if the call was refused, or got a stored response (`isReplay`), because an earlier call had its idempotency key. That earlier call was for
    * another step or another order, or had another payload. The result is undefined for a proper retry.
    */
-  keyClash(call: CallEvent | undefined): FailureAdvice | undefined {
+  adviceOnReusedKey(call: CallEvent | undefined): FailureAdvice | undefined {
     if (call === undefined || (call.failure !== 'key_reused' && !call.isReplay)) return undefined;
     const firstWithKey = callsIn(this.context.all).find(({ to, key }) => to === call.to && key === call.key) ?? call;
     const facts = { call: call.label, other: firstWithKey.label, reply: call.reply };
@@ -131,9 +131,15 @@ export class Evidence {
 }
 
 /** For a run that fails as a whole, returns the advice on the last call that was refused because its key had been used before. */
-export function keyClashIn(all: readonly Event[]): FailureAdvice | undefined {
+export function adviceOnReusedKeyIn(all: readonly Event[]): FailureAdvice | undefined {
   const call = callsIn(all).findLast(({ failure }) => failure === 'key_reused');
-  return new Evidence({ events: [], all, order: call?.subject ?? null, service: undefined, said: '' }).keyClash(call);
+  return new Evidence({
+    events: [],
+    all,
+    order: call?.subject ?? null,
+    service: undefined,
+    said: '',
+  }).adviceOnReusedKey(call);
 }
 
 /**
@@ -143,13 +149,13 @@ const isNoteOfHarness = (event: Event): boolean =>
   event.type === 'note' && event.party !== PROGRAM && event.passedMs === undefined && event.isEndOfWait !== true;
 
 /** Whether the call is an `abort` or an `undo`. */
-export const undoes = ({ verb }: CallEvent): boolean => isReverting(verb);
+export const isAbortOrUndo = ({ verb }: CallEvent): boolean => isReverting(verb);
 /** Whether the call is a `do` or a `prepare`. */
-export const begins = ({ verb }: CallEvent): boolean => isCreating(verb);
+export const isDoOrPrepare = ({ verb }: CallEvent): boolean => isCreating(verb);
 
 export const requestText = (request: CallEvent | undefined): string =>
   request === undefined || request.verb === 'do' ? 'the request' : `the ${request.verb}`;
 
 /** Says what became of a call, to complete "the call was …": "answered 500", or "left without an answer". */
-export const replyOf = (call: CallEvent | undefined): string =>
+export const replyTextOf = (call: CallEvent | undefined): string =>
   call === undefined || call.reply === '' || call.reply === NO_REPLY ? 'left without an answer' : call.reply;

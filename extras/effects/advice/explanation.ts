@@ -10,7 +10,7 @@
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { Violation } from '../check/check.ts';
-import { isOwnCall } from '../history/calls.ts';
+import { isCallByProgram } from '../history/calls.ts';
 import { hasSeveralServices, type LastingWrite, originsByInstance } from '../history/edges.ts';
 import type { RecordsSnapshot, RunHistory } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
@@ -18,8 +18,8 @@ import { originsOf } from '../history/origins.ts';
 import { firstErrorsIn, hasChangedRows } from '../history/statements.ts';
 import { isDuringDelay, timeOf } from '../history/time.ts';
 import { whyBranchesDiffer } from './branches.ts';
-import { ACCEPTED_IN_VAIN, diagnose } from './diagnosis.ts';
-import { undoes } from './evidence.ts';
+import { CODES_OF_202_WITHOUT_EFFECT, diagnose } from './diagnosis.ts';
+import { isAbortOrUndo } from './evidence.ts';
 import { FailureContext } from './failure-context.ts';
 import type { Finding } from './finding.ts';
 import { type LastChange, lastChangeFor, type Replay } from './last-change.ts';
@@ -27,7 +27,7 @@ import { jobStepsOf, whyJobIsUndone, withAdviceOnFailedJobs } from './lost-jobs.
 import { markOf, type TraceRow } from './rows.ts';
 import { programNote, shownEvents } from './shown-events.ts';
 import { traceOf } from './trace.ts';
-import { isStuckAtCall, whyAcrossEdges } from './why-edges.ts';
+import { hasAlwaysFailingCall, whyFailsAcrossServices } from './why-edges.ts';
 import { explainByOrigins } from './why-seen.ts';
 
 /** The first screen of a report shows at most this many of the last reads and writes of the affected record. */
@@ -85,12 +85,12 @@ export function explain(
     const finding = diagnose(violation, spec, history);
     const failure = new FailureContext(finding, events, originByCall, spec, eventTimeBeforeChange(violation, history));
     const isSum = finding.reason.code === 'invariant/sum';
-    const isStuck = ACCEPTED_IN_VAIN.includes(finding.reason.code) && isStuckAtCall(failure.calls);
+    const isStuck = CODES_OF_202_WITHOUT_EFFECT.includes(finding.reason.code) && hasAlwaysFailingCall(failure.calls);
     const needsSystemPatterns = isSum || isStuck || (isAcrossServices && finding.reason.code === 'unexplained');
     const pattern =
       whyBranchesDiffer(failure, history) ??
       (needsSystemPatterns
-        ? whyAcrossEdges(failure, usualWrites, violation, history)
+        ? whyFailsAcrossServices(failure, usualWrites, violation, history)
         : (whyJobIsUndone(failure, deliveries) ?? explainByOrigins(failure)));
     const explanation = withAdviceOnFailedJobs(pattern, failure, history);
     for (const event of essentialEventsOf(failure)) essential.add(event);
@@ -143,8 +143,10 @@ const asNoteOfSystem = (event: Event): Event =>
 
 /** Returns the events that the cause mentions, and the last reads and writes of the affected record. */
 function essentialEventsOf(failure: FailureContext): readonly Event[] {
-  const accesses = failure.calls.filter((call) => failure.touchesAffectedRecord(call) && !failure.isPoll(call));
-  return [...failure.mentioned, ...accesses.slice(-MAX_ACCESSES)];
+  const accesses = failure.calls.filter(
+    (call) => failure.touchesAffectedRecord(call) && !failure.isIdleBackgroundCall(call),
+  );
+  return [...failure.eventsToShow, ...accesses.slice(-MAX_ACCESSES)];
 }
 
 /** Returns the orders whose effects at providers are no part of any violation: those of another customer, and those of which only the book is wrong. */
@@ -152,7 +154,7 @@ function bystandersIn(calls: readonly CallEvent[], findings: readonly Finding[])
   /** If the books disagree after an undo that did nothing, the effect itself may have been rightly made. */
   const isAboutFailedUndo = ({ rule, effect }: Finding, order: string) => {
     const undos = calls.filter(
-      (call) => isOwnCall(call) && undoes(call) && call.effect === effect && call.subject === order,
+      (call) => isCallByProgram(call) && isAbortOrUndo(call) && call.effect === effect && call.subject === order,
     );
     return rule === 'EFFECT-BOOKS' && undos.length > 0 && undos.every(({ changes }) => changes.length === 0);
   };

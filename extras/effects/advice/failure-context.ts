@@ -19,15 +19,15 @@ import {
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
-import { isOwnCall, isWebhook } from '../history/calls.ts';
-import { BACKGROUND, type CallOrigin, GIVEN, isOutsideRequests, RECOVER } from '../history/origins.ts';
+import { isCallByProgram, isWebhook } from '../history/calls.ts';
+import { BACKGROUND_ORIGIN, type CallOrigin, GIVEN, isOutsideRequests, RECOVER } from '../history/origins.ts';
 import {
+  differsOnlyInStateFromAnother,
   hasFailed,
-  hasLookalike,
   hasWritten,
-  isBookkeeping,
   isRolledBack,
   isWrite,
+  onlyManagesConnection,
   quotedWithStates,
   responseText,
 } from '../history/statements.ts';
@@ -40,13 +40,13 @@ const MAX_CALLS = 3;
 const CHANGE_WORDS = { held: 'was held', stands: 'took effect', gone: 'was undone' } as const;
 const ORIGIN_WORDS: Readonly<Record<string, string>> = {
   [PROGRAM]: 'the program',
-  [BACKGROUND]: 'the program (outside any request)',
+  [BACKGROUND_ORIGIN]: 'the program (outside any request)',
   [GIVEN]: 'a step of "given"',
   [RECOVER]: '"recover"',
 };
 
 /** How relevant a call is to a finding. A cause names the calls with the greatest weight. */
-export const WEIGHT = {
+export const RELEVANCE = {
   nothing: 0,
   otherRead: 1,
   otherWrite: 2,
@@ -82,7 +82,7 @@ export const isFaultedOrFailed = (call: CallEvent): boolean =>
   call.fault !== null || call.outcome !== 'ok' || hasFailed(call);
 
 /** Whether it is known which part of the program the calls came from. The origin `program` stands for "not known". */
-export const isAttributed = ({ name }: CallOrigin): boolean => name !== PROGRAM;
+export const isKnownOrigin = ({ name }: CallOrigin): boolean => name !== PROGRAM;
 
 export class FailureContext {
   readonly finding: Finding;
@@ -92,9 +92,9 @@ export class FailureContext {
   /** The program's calls, without statements such as `BEGIN`. */
   readonly calls: readonly CallEvent[];
   /** The calls that have changed what the finding is about: the effect at its provider, or else the affected record. */
-  readonly writes: readonly CallEvent[];
+  readonly affectingWrites: readonly CallEvent[];
   /** The events that a report must show because the cause mentions them. `name`, `quote` and `describe` add to it. */
-  readonly mentioned = new Set<Event>();
+  readonly eventsToShow = new Set<Event>();
   /** The routes of the finding's effect at its provider. */
   readonly routes: readonly RouteSpec[];
   /** The affected record was last seen to change after the event of this time. It is -Infinity if no change was seen. */
@@ -119,18 +119,18 @@ export class FailureContext {
     this.originByCall = originByCall;
     this.routes = affected.flatMap(({ at, routes }) => (at === undefined ? [] : routes));
     this.origins = [...new Set(callsIn(events).map((call) => this.originOf(call)))];
-    this.calls = callsIn(events).filter((call) => isOwnCall(call) && !isBookkeeping(call));
+    this.calls = callsIn(events).filter((call) => isCallByProgram(call) && !onlyManagesConnection(call));
     this.queryWords = wordsOfQuery(queries.join(' '));
     const changesProvider = ({ changes }: CallEvent) => changes.some(({ effect }) => effect === finding.effect);
     const changesRecord = (call: CallEvent) => this.touchesAffectedRecord(call) && hasWritten(call, events);
-    this.writes = this.calls.filter(finding.isAtProvider ? changesProvider : changesRecord);
+    this.affectingWrites = this.calls.filter(finding.isAtProvider ? changesProvider : changesRecord);
   }
 
-  get isDouble(): boolean {
+  get isDuplicatedEffect(): boolean {
     return ['SAGA-DOUBLE', 'EFFECT-HINT'].includes(this.finding.rule);
   }
 
-  get isMissing(): boolean {
+  get isMissingEffect(): boolean {
     return ['SAGA-SUCCESS', 'EFFECT-ACK', 'EFFECT-BOOKS'].includes(this.finding.rule);
   }
 
@@ -155,18 +155,18 @@ export class FailureContext {
   }
 
   /** Whether this is a call of a worker, a background task or a step of `given` that neither fails nor changes anything. A cause leaves such a call out. */
-  isPoll(call: CallEvent): boolean {
+  isIdleBackgroundCall(call: CallEvent): boolean {
     const origin = this.originOf(call);
     if (!isOutsideRequests(origin) && origin.name !== GIVEN) return false;
     const isJobAtAffectedRecord = origin.isWorker && call.isRoutine !== true && this.touchesAffectedRecord(call);
     if (isJobAtAffectedRecord || call.exchange === 'order') return false;
-    const fromHere = origin.calls.slice(origin.calls.indexOf(call)).filter((each) => !isBookkeeping(each));
+    const fromHere = origin.calls.slice(origin.calls.indexOf(call)).filter((each) => !onlyManagesConnection(each));
     /** A read is no poll if the call after it does something, since it may have found the work for that call. */
     const withNextCall = fromHere.slice(0, isReading(call) ? 2 : 1);
-    return !withNextCall.some((each) => isFaultedOrFailed(each) || this.hasChanged(each));
+    return !withNextCall.some((each) => isFaultedOrFailed(each) || this.changedAnything(each));
   }
 
-  hasChanged(call: CallEvent): boolean {
+  changedAnything(call: CallEvent): boolean {
     return call.changes.length > 0 || hasWritten(call, this.events);
   }
 
@@ -177,32 +177,32 @@ export class FailureContext {
     return this.originOf(write).calls.find(isLaterCommit) ?? write;
   }
 
-  weightOf(call: CallEvent): number {
-    if (call.fault !== null || this.writes.includes(call)) return WEIGHT.decisive;
-    if (isFaultedOrFailed(call) || call.changes.length > 0 || call.isPage || call.isReplay) return WEIGHT.notable;
+  relevanceOf(call: CallEvent): number {
+    if (call.fault !== null || this.affectingWrites.includes(call)) return RELEVANCE.decisive;
+    if (isFaultedOrFailed(call) || call.changes.length > 0 || call.isPage || call.isReplay) return RELEVANCE.notable;
     if (isWrite(call) || call.exchange === 'order') {
       const isRetry = this.calls.some(({ label, fault }) => fault !== null && label === call.label);
       const isNamedLikeRecord = call.access?.tables.some((table) => table.includes(this.finding.effect ?? table));
       const isRelated = isRetry || isNamedLikeRecord || this.touchesAffectedRecord(call);
-      return isRelated ? WEIGHT.relatedWrite : WEIGHT.otherWrite;
+      return isRelated ? RELEVANCE.relatedWrite : RELEVANCE.otherWrite;
     }
-    if (call.access?.kind === 'commit' || call.access?.kind === 'upkeep') return WEIGHT.nothing;
-    return this.touchesAffectedRecord(call) ? WEIGHT.readOfAffectedRecord : WEIGHT.otherRead;
+    if (call.access?.kind === 'commit' || call.access?.kind === 'upkeep') return RELEVANCE.nothing;
+    return this.touchesAffectedRecord(call) ? RELEVANCE.readOfAffectedRecord : RELEVANCE.otherRead;
   }
 
   /** Names the origin as the subject of a sentence: "pay#2", "the worker", "pay (for another order)". */
   name({ name, request, isWorker }: CallOrigin): string {
     if (isWorker) return `the ${name}`;
     if (request === undefined) return ORIGIN_WORDS[name] ?? name;
-    this.mentioned.add(request);
+    this.eventsToShow.add(request);
     if (isWebhook(request)) return `${name} ${request.eventType}`;
     const firstRequest = this.origins.find((origin) => origin.request !== undefined)?.request;
     return firstRequest?.subject === request.subject ? name : `${name} (for another order)`;
   }
 
   quote(call: CallEvent): string {
-    this.mentioned.add(call);
-    if (hasLookalike(call, this.events)) return quotedWithStates(call);
+    this.eventsToShow.add(call);
+    if (differsOnlyInStateFromAnother(call, this.events)) return quotedWithStates(call);
     return call.isStatement ? `"${call.label}"` : call.label;
   }
 
@@ -240,11 +240,11 @@ export class FailureContext {
       `${label} ${states} ${reply} ${changes.map(({ id }) => id)} ${fault}`;
     const distinct = [...new Map(calls.map((call) => [identityOf(call), call])).values()];
     /** Unrelated reads are named only if there is nothing else. */
-    const hasMoreThanReads = distinct.some((call) => this.weightOf(call) > WEIGHT.otherRead);
-    const leastWeight = hasMoreThanReads ? WEIGHT.otherWrite : WEIGHT.otherRead;
+    const hasMoreThanReads = distinct.some((call) => this.relevanceOf(call) > RELEVANCE.otherRead);
+    const leastWeight = hasMoreThanReads ? RELEVANCE.otherWrite : RELEVANCE.otherRead;
     /** The sort is stable, so of two calls with equal weight the later one wins. */
-    const latestFirst = distinct.filter((call) => this.weightOf(call) >= leastWeight).toReversed();
-    const heaviest = latestFirst.toSorted((a, b) => this.weightOf(b) - this.weightOf(a)).slice(0, MAX_CALLS);
+    const latestFirst = distinct.filter((call) => this.relevanceOf(call) >= leastWeight).toReversed();
+    const heaviest = latestFirst.toSorted((a, b) => this.relevanceOf(b) - this.relevanceOf(a)).slice(0, MAX_CALLS);
     const precedesChosenCall = (call: CallEvent) => heaviest.some((each) => calls.indexOf(call) < calls.indexOf(each));
     const read = distinct.findLast((call) => isReading(call) && precedesChosenCall(call));
     return read === undefined ? heaviest : [...heaviest, read];

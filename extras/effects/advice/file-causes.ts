@@ -6,7 +6,7 @@
 const TURNED_AWAY = '{request} was {reply}';
 const NEVER_CARRIED_OUT = '{request} was {reply}, and was not carried out afterwards';
 
-export const FILE = {
+export const EFFECTS_FILE_REASONS = {
   'works/refused': {
     cause: TURNED_AWAY,
     fix: 'check "body" (or "form"), "headers" and "id" in the file, and the answers of the mock',

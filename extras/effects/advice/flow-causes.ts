@@ -3,10 +3,10 @@
  * Where the cause is just `{seen}`, `races.ts` or `sequences.ts` has written the whole sentence from the trace.
  */
 
-export const GUARD =
+export const FIX_FOR_RACES =
   'check the state and change it in one atomic step on every path that leads here, and before any provider is called: by a unique key, a write with a condition, or a lock that is taken before the read';
 
-export const FLOWS = {
+export const APPLICATION_REASONS = {
   'seen/sequence': { cause: '{seen}', fix: '' },
   'seen/overlap': { cause: '{seen}', fix: '', follows: 'twice/repeated' },
   'seen/paid-late': {
@@ -18,8 +18,8 @@ export const FLOWS = {
     fix: 'answer an event with an error if its work has failed, so that it comes again',
   },
   /** Two concurrent requests have both acted: two different ones, or (`copy`) a request and its duplicate. */
-  'met/rival': { cause: '{seen}', fix: GUARD, follows: 'twice/repeated' },
-  'met/copy': { cause: '{seen}', fix: GUARD, follows: 'twice/repeated' },
+  'met/rival': { cause: '{seen}', fix: FIX_FOR_RACES, follows: 'twice/repeated' },
+  'met/copy': { cause: '{seen}', fix: FIX_FOR_RACES, follows: 'twice/repeated' },
   'redis/lock-left': {
     cause: 'an earlier try has left its lock, which never expires, so every later one was turned away at "{statement}"',
     fix: 'take the lock and give it an expiry in one command (SET … NX PX), and release it on every path',

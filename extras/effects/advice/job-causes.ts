@@ -8,7 +8,7 @@ const IF_IT_COMES_BACK =
   'If the job comes back only after the horizon, lengthen that: by "clock", or in real time by "limits": { "repairMs": … }';
 const ACKNOWLEDGE_LAST = 'remove or acknowledge a job only after its work is done, so that it is delivered again';
 
-export const JOBS = {
+export const JOB_REASONS = {
   'job/removed-early': {
     cause: '{seen}',
     fix: `the job was removed before its work was done: ${ACKNOWLEDGE_LAST}. If the queue cannot do that, keep a record of the order, and queue again what is unfinished`,

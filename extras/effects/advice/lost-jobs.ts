@@ -39,7 +39,7 @@ export function whyJobIsUndone(failure: FailureContext, deliveries: readonly Del
     event.type === 'call' ? event.fault !== null : event.type === 'note' && event.isInjection,
   );
   const couldBeSeen = finding.isAtProvider === true && !calls.some(({ verb }) => verb !== null);
-  return failure.isMissing && couldBeSeen && !hasFault ? advise('job/never-begun', {}) : undefined;
+  return failure.isMissingEffect && couldBeSeen && !hasFault ? advise('job/never-begun', {}) : undefined;
 }
 
 /** Whether the missing effect took place at its provider, and was undone. Its job was then done. */
@@ -133,9 +133,9 @@ function lostAtKill(failure: FailureContext, delivery: Delivery): Explanation | 
 function droppedAfterError(failure: FailureContext, delivery: Delivery): Explanation | undefined {
   const { acknowledged, calls } = delivery;
   const failed = calls.findLast((call) => call.fault !== null && isUnclear(call));
-  if (failed === undefined || !failure.isMissing || failure.hasChanged(failed)) return undefined;
+  if (failed === undefined || !failure.isMissingEffect || failure.changedAnything(failed)) return undefined;
   const tries = failure.calls.filter((call) => isJobCall(call) && call.label === failed.label);
-  const hasBookedIt = failure.writes.some((write) => timeOf(write) > timeOf(failed));
+  const hasBookedIt = failure.affectingWrites.some((write) => timeOf(write) > timeOf(failed));
   if (tries.length > 1 || hasBookedIt) return undefined;
   const acknowledgement = acknowledged === undefined ? '' : `, acknowledged it by ${failure.quote(acknowledged)},`;
   const seen = `${tookText(delivery, failure)}, ${failure.describe(failed)}${acknowledgement} and did not try again`;

@@ -4,7 +4,7 @@
  * `push` is one that the server there sends to the program.
  */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { isInternal, isPortCall } from '../history/calls.ts';
+import { isToStoreOrOwnService, isUnknownProtocolCall } from '../history/calls.ts';
 import { hasFailed } from '../history/statements.ts';
 import type { FailureContext } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
@@ -13,10 +13,10 @@ import { advise } from './reasons.ts';
 const isLostOnTheWay = (call: CallEvent): boolean =>
   call.exchange === 'push' ? call.fault !== null : call.fault === 'request-lost' || call.fault === 'error-before';
 
-export function lostWrite(failure: FailureContext): Explanation | undefined {
+export function lostWritePattern(failure: FailureContext): Explanation | undefined {
   const { calls, finding } = failure;
-  if (!failure.isMissing || finding.isAtProvider === true) return undefined;
-  const lost = calls.findLast((call) => isInternal(call) && isLostOnTheWay(call));
+  if (!failure.isMissingEffect || finding.isAtProvider === true) return undefined;
+  const lost = calls.findLast((call) => isToStoreOrOwnService(call) && isLostOnTheWay(call));
   if (lost === undefined) return undefined;
   const later = calls.slice(calls.indexOf(lost) + 1);
   if (later.some((call) => call.label === lost.label && !hasFailed(call))) return undefined;
@@ -25,7 +25,7 @@ export function lostWrite(failure: FailureContext): Explanation | undefined {
   const who = failure.name(origin);
   if (lost.exchange === 'push') return advise('lost/push', { seen: `${who} ${failure.describe(lost)}` });
   /** A request that has failed claims nothing. Then its retry is to blame, which another pattern explains. */
-  if (origin.request === undefined ? !isPortCall(lost) : origin.request.outcome !== 'ok') return undefined;
+  if (origin.request === undefined ? !isUnknownProtocolCall(lost) : origin.request.outcome !== 'ok') return undefined;
   const seen = `${who} ${failure.describeAll([lost], origin.request)}`;
-  return advise(isPortCall(lost) ? 'lost/message' : 'lost/write', { seen });
+  return advise(isUnknownProtocolCall(lost) ? 'lost/message' : 'lost/write', { seen });
 }

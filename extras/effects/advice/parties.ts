@@ -6,12 +6,12 @@ import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { type CallOrigin, isOutsideRequests, openRequests } from '../history/origins.ts';
 import { shareTable } from '../history/statements.ts';
 import { sentAt, timeOf } from '../history/time.ts';
-import { type FailureContext, isAttributed, isFaultedOrFailed, isReading } from './failure-context.ts';
+import { type FailureContext, isFaultedOrFailed, isKnownOrigin, isReading } from './failure-context.ts';
 
 /** If the origin of a write is unknown because several requests were open, returns "pay#1 and pay#2 were at work at the same time: CAUSE". */
 export function causeWithConcurrentRequests(failure: FailureContext): string {
   const { cause } = failure.finding;
-  const unattributed = failure.writes.findLast((call) => !isAttributed(failure.originOf(call)));
+  const unattributed = failure.affectingWrites.findLast((call) => !isKnownOrigin(failure.originOf(call)));
   const open = unattributed === undefined ? [] : openRequests(failure.events, sentAt(unattributed));
   const names = open.map((request) => failure.originOf(request).name);
   return names.length < 2 ? cause : `${names.join(' and ')} were at work at the same time: ${cause}`;
@@ -25,7 +25,7 @@ export function causeWithCaller(failure: FailureContext): string {
   );
   const origins = [...new Set(failedTries.map((call) => failure.originOf(call)))];
   const [lastTry, lastOrigin] = [failedTries.at(-1), origins.at(-1)];
-  if (lastTry === undefined || lastOrigin === undefined || !origins.every(isAttributed)) return cause;
+  if (lastTry === undefined || lastOrigin === undefined || !origins.every(isKnownOrigin)) return cause;
 
   const written = writeAround(lastTry, lastOrigin, origins.length > 1 ? lastOrigin.name : 'it', failure);
   const callers =
@@ -38,7 +38,7 @@ export function causeWithCaller(failure: FailureContext): string {
 /** Returns a sentence on the request's first write to the affected record after the failed call, or else its last one before. It may be empty. */
 function writeAround(failedCall: CallEvent, origin: CallOrigin, writerName: string, failure: FailureContext): string {
   if (origin.request === undefined) return '';
-  const writes = origin.calls.filter((call) => failure.touchesAffectedRecord(call) && failure.hasChanged(call));
+  const writes = origin.calls.filter((call) => failure.touchesAffectedRecord(call) && failure.changedAnything(call));
   const laterWrite = writes.find((call) => timeOf(call) > timeOf(failedCall));
   const write = laterWrite ?? writes.at(-1);
   if (write === undefined) return '';
@@ -49,13 +49,13 @@ function writeAround(failedCall: CallEvent, origin: CallOrigin, writerName: stri
  * A worker that sends whatever it finds in a table, such as an outbox, doubles an effect if two requests have each inserted a row.
  * If that has happened, this returns a sentence that names those requests. Otherwise it is empty.
  */
-export function whoFilledOutbox(failure: FailureContext): string {
-  const sent = failure.writes.at(-1);
+export function outboxWritersText(failure: FailureContext): string {
+  const sent = failure.affectingWrites.at(-1);
   if (sent === undefined || !isOutsideRequests(failure.originOf(sent))) return '';
   const read = failure.originOf(sent).calls.findLast((call) => isReading(call) && timeOf(call) < timeOf(sent));
   if (read === undefined) return '';
   const addsRowToOutbox = (call: CallEvent) =>
-    /^insert/i.test(call.label) && shareTable(call, read) && failure.hasChanged(call);
+    /^insert/i.test(call.label) && shareTable(call, read) && failure.changedAnything(call);
   const isOfEarlierRequest = (call: CallEvent) =>
     failure.originOf(call).request !== undefined && timeOf(failure.commitOf(call)) < timeOf(read);
   const inserts = failure.calls.filter((call) => addsRowToOutbox(call) && isOfEarlierRequest(call));

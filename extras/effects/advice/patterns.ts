@@ -3,7 +3,7 @@
  * differs on purpose from the first, as by its payload.
  */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { kindOfCall } from '../history/origins.ts';
+import { stableNameOfCall } from '../history/origins.ts';
 import { isDelay } from '../history/time.ts';
 import { type FailureContext, isFaultedOrFailed } from './failure-context.ts';
 
@@ -14,12 +14,15 @@ export function isDuplicate(first: CallEvent | undefined, second: CallEvent | un
 }
 
 /** Whether no call has failed and nothing was delayed, so that only the order of the requests can have led to the violation. */
-export const isUndisturbed = ({ events, calls }: FailureContext): boolean =>
+export const hasNoFailureOrDelay = ({ events, calls }: FailureContext): boolean =>
   !events.some(isDelay) && !calls.some(isFaultedOrFailed);
 
 /** If the finding is a duplicated effect, returns its writes that were made more than once. */
-export function repeatedWrites({ isDouble, writes }: FailureContext): readonly CallEvent[] {
+export function repeatedWrites({
+  isDuplicatedEffect: isDouble,
+  affectingWrites: writes,
+}: FailureContext): readonly CallEvent[] {
   const isRepeated = (write: CallEvent) =>
-    writes.some((other) => other !== write && kindOfCall(other) === kindOfCall(write));
+    writes.some((other) => other !== write && stableNameOfCall(other) === stableNameOfCall(write));
   return isDouble ? writes.filter(isRepeated) : [];
 }

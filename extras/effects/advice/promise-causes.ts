@@ -4,7 +4,7 @@
  * service that took the prepare. A brace that a space follows is literal JSON.
  */
 
-export const PROMISES = {
+export const REFUSED_COMMIT_REASONS = {
   'promise/expired': {
     cause: '{prepare} succeeded, {length} passed, and {commit} was {reply}, although no abort was sent',
     fix: 'keep a reservation until its commit or its abort arrives, since the other participants may have committed. If your contract lets reservations expire, state the time that you promise in "expires.hold" of the service {service}, as in "expires": { "hold": "15m" }',

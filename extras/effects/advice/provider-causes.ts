@@ -5,7 +5,7 @@
 
 const WAIT = 'read the status in the answer, and report "unknown" until a lookup or a webhook shows a final one';
 
-export const MISREAD = {
+export const MISREAD_PROVIDER_REASONS = {
   'twice/new-key-after-error': {
     cause:
       '{call} took effect and was answered 500, which {service} stored under its key; it was then sent under a new key',

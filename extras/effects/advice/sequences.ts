@@ -13,24 +13,25 @@ import {
 import { isWebhook } from '../history/calls.ts';
 import { hasFoundNothing, shareTable } from '../history/statements.ts';
 import { endOf, isClockStep, isDelay, sentAt, timeOf } from '../history/time.ts';
-import { undoes } from './evidence.ts';
-import { type FailureContext, isAttributed, isFaultedOrFailed, isReading, WEIGHT } from './failure-context.ts';
+import { isAbortOrUndo } from './evidence.ts';
+import { type FailureContext, isFaultedOrFailed, isKnownOrigin, isReading, RELEVANCE } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
-import { isDuplicate, isUndisturbed, repeatedWrites } from './patterns.ts';
+import { hasNoFailureOrDelay, isDuplicate, repeatedWrites } from './patterns.ts';
 import { advise } from './reasons.ts';
-import { describeTurns } from './turns.ts';
+import { retellRunBetween } from './turns.ts';
 
 /**
  * A customer checks out and gets a payment page. Another request or a job then closes the order. The customer's payment comes all
  * the same, and after its webhook the program keeps the money.
  */
-export function paidLate(failure: FailureContext): Explanation | undefined {
-  const { events, calls, finding, writes } = failure;
+export function paidAfterClosingPattern(failure: FailureContext): Explanation | undefined {
+  const { events, calls, finding, affectingWrites: writes } = failure;
   const payment = events
     .filter((event) => event.type === 'late')
     .find(({ call, changes }) => call.isPage && changes.some(({ to }) => to === 'stands'));
-  if (payment === undefined || payment.call.effect !== finding.effect || failure.isDouble) return undefined;
-  const mayHaveOtherCause = events.some(isCrash) || calls.some((call) => undoes(call) || isFaultedOrFailed(call));
+  if (payment === undefined || payment.call.effect !== finding.effect || failure.isDuplicatedEffect) return undefined;
+  const mayHaveOtherCause =
+    events.some(isCrash) || calls.some((call) => isAbortOrUndo(call) || isFaultedOrFailed(call));
   if (mayHaveOtherCause) return undefined;
 
   const requests = callsIn(events).filter(({ to, subject }) => to === PROGRAM && subject === payment.call.subject);
@@ -48,22 +49,22 @@ export function paidLate(failure: FailureContext): Explanation | undefined {
   const hasRecordChangedSince = !finding.isAtProvider && writes.some((write) => timeOf(write) > timeOf(webhook));
   if (!wasClosedBeforeWebhook || hasRecordChangedSince) return undefined;
 
-  const turns = describeTurns(failure, endOf(checkout), endOf(webhook));
+  const turns = retellRunBetween(failure, endOf(checkout), endOf(webhook));
   const seen = `${turns}. The payment of ${failure.quote(payment.call)} was neither cancelled nor refunded`;
   return advise('seen/paid-late', { seen, service: payment.call.to });
 }
 
 const lastRelevantCall = (calls: readonly CallEvent[], failure: FailureContext): CallEvent | undefined =>
-  calls.findLast((call) => failure.weightOf(call) > WEIGHT.nothing);
+  calls.findLast((call) => failure.relevanceOf(call) > RELEVANCE.nothing);
 
 /** A webhook is acknowledged although the last thing that its handler tried has failed. */
-export function swallowedError(failure: FailureContext): Explanation | undefined {
-  if (!failure.isMissing) return undefined;
+export function swallowedErrorPattern(failure: FailureContext): Explanation | undefined {
+  if (!failure.isMissingEffect) return undefined;
   for (const origin of failure.origins) {
     const { request } = origin;
     const last = lastRelevantCall(origin.calls, failure);
     const isAcknowledgedWebhook = request?.outcome === 'ok' && isWebhook(request);
-    if (!isAcknowledgedWebhook || last === undefined || !isUnclear(last) || failure.hasChanged(last)) continue;
+    if (!isAcknowledgedWebhook || last === undefined || !isUnclear(last) || failure.changedAnything(last)) continue;
     const seen = `${failure.name(origin)} ${failure.describe(last)}, and acknowledged the event all the same`;
     return { ...advise('seen/swallowed', { seen }), culprits: [request] };
   }
@@ -71,18 +72,18 @@ export function swallowedError(failure: FailureContext): Explanation | undefined
 }
 
 /** A request or a webhook that had succeeded comes again, and is carried out again. Nothing else has gone wrong. */
-export function duplicateCarriedOut(failure: FailureContext): Explanation | undefined {
-  const { origins, events, writes, finding } = failure;
+export function duplicateCarriedOutPattern(failure: FailureContext): Explanation | undefined {
+  const { origins, events, affectingWrites: writes, finding } = failure;
   const requests = origins.flatMap(({ request }) => request ?? []);
   const originalOf = (request: CallEvent) =>
     requests.find((each) => timeOf(each) < timeOf(request) && each.outcome === 'ok' && isDuplicate(each, request));
   const duplicate = requests.findLast(originalOf);
   const original = duplicate && originalOf(duplicate);
-  if (!isUndisturbed(failure) || duplicate === undefined || original === undefined) return undefined;
+  if (!hasNoFailureOrDelay(failure) || duplicate === undefined || original === undefined) return undefined;
 
   /** If the first effect was undone before the duplicate made another, that shows as a leak under a new id, and not as a double. */
   const isMadeAnew = finding.rule === 'SAGA-LEAK' && original.id && duplicate.id && original.id !== duplicate.id;
-  if (!failure.isDouble && !isMadeAnew) return undefined;
+  if (!failure.isDuplicatedEffect && !isMadeAnew) return undefined;
   const lastWrite = writes.at(-1);
   if (lastWrite !== undefined && failure.originOf(lastWrite).request !== duplicate) return undefined;
 
@@ -93,7 +94,7 @@ export function duplicateCarriedOut(failure: FailureContext): Explanation | unde
     if (between.some(isCrash)) return 'twice/restart';
     return hasRequestBetween ? 'twice/repeat-late' : 'twice/repeated';
   };
-  const turns = describeTurns(failure, timeOf(original), endOf(duplicate));
+  const turns = retellRunBetween(failure, timeOf(original), endOf(duplicate));
   const seen = `${failure.originOf(duplicate).name}, a repeat of ${failure.originOf(original).name}, was carried out anew: ${turns}`;
   const identity = duplicate.key === null ? 'identifying field (such as the id of the order or refund)' : 'key';
   return { ...advise(codeOf(), { seen, identity }), culprits: repeatedWrites(failure) };
@@ -103,10 +104,10 @@ export function duplicateCarriedOut(failure: FailureContext): Explanation | unde
  * A request writes a marker, such as a row in a table of idempotency keys, and fails before it has done its work. Its retry finds
  * the marker, takes the work for done, and succeeds.
  */
-export function skippedByRetry(failure: FailureContext): Explanation | undefined {
+export function skippedByRetryPattern(failure: FailureContext): Explanation | undefined {
   const { origins, calls, events } = failure;
-  if (!failure.isMissing || events.some(isDelay)) return undefined;
-  const marker = calls.findLast((call) => failure.hasChanged(call));
+  if (!failure.isMissingEffect || events.some(isDelay)) return undefined;
+  const marker = calls.findLast((call) => failure.changedAnything(call));
   if (marker === undefined || failure.touchesAffectedRecord(marker)) return undefined;
 
   const firstTry = failure.originOf(marker);
@@ -131,7 +132,7 @@ export function skippedByRetry(failure: FailureContext): Explanation | undefined
 }
 
 /** Without a pattern, the cause retells the run. If its last write has overwritten that of another origin, it begins there. */
-export function inSequence(failure: FailureContext): Explanation {
+export function retellWithoutPattern(failure: FailureContext): Explanation {
   const overwrite = finalOverwrite(failure);
   const seen = overwrite === undefined ? wholeRunText(failure) : textBeginningWith(overwrite, failure);
   return { ...advise('seen/sequence', { seen }), culprits: repeatedWrites(failure) };
@@ -139,20 +140,20 @@ export function inSequence(failure: FailureContext): Explanation {
 
 function wholeRunText(failure: FailureContext): string {
   const { events, finding } = failure;
-  const turns = describeTurns(failure, 0) || 'the program made no call that shows why';
+  const turns = retellRunBetween(failure, 0) || 'the program made no call that shows why';
   const books = events.findLast((event) => event.type === 'note' && event.isBookReading);
   return books?.type === 'note' && !finding.isAtProvider ? `${turns}. After that the program ${books.text}` : turns;
 }
 
 /** Returns the last of the finding's writes, if another origin made an earlier one, and no request and no failed call came after it. */
 function finalOverwrite(failure: FailureContext): CallEvent | undefined {
-  const { writes, origins, calls, events } = failure;
+  const { affectingWrites: writes, origins, calls, events } = failure;
   const last = writes.at(-1);
   if (last === undefined || events.some(isDelay)) return undefined;
   const origin = failure.originOf(last);
   const hasLaterRequest = origins.some(({ request }) => request !== undefined && timeOf(request) >= timeOf(last));
   const hasLaterTrouble = calls.some((call) => isFaultedOrFailed(call) && timeOf(call) > timeOf(last));
-  const followsOtherOrigin = isAttributed(origin) && writes.some((write) => failure.originOf(write) !== origin);
+  const followsOtherOrigin = isKnownOrigin(origin) && writes.some((write) => failure.originOf(write) !== origin);
   return followsOtherOrigin && !hasLaterRequest && !hasLaterTrouble ? last : undefined;
 }
 
@@ -160,7 +161,7 @@ function finalOverwrite(failure: FailureContext): CallEvent | undefined {
 function textBeginningWith(write: CallEvent, failure: FailureContext): string {
   const { calls } = failure;
   const origin = failure.originOf(write);
-  const ownCalls = origin.calls.filter((call) => timeOf(call) <= timeOf(write) && !failure.isPoll(call));
+  const ownCalls = origin.calls.filter((call) => timeOf(call) <= timeOf(write) && !failure.isIdleBackgroundCall(call));
   const read = ownCalls.findLast(isReading);
   /** "Before that" ends where this origin last took over from another, or went on after time had passed. */
   const followsOtherOrigin = (call: CallEvent, index: number) => calls[calls.indexOf(call) - 1] !== ownCalls[index - 1];
@@ -171,7 +172,7 @@ function textBeginningWith(write: CallEvent, failure: FailureContext): string {
   };
   const takeover =
     ownCalls.findLast((call, index) => followsOtherOrigin(call, index) || followsWait(call, index)) ?? write;
-  const before = describeTurns(failure, 0, sentAt(takeover));
+  const before = retellRunBetween(failure, 0, sentAt(takeover));
   const afterRead = read === undefined ? '' : ` after it had ${failure.describe(read, 'run')}`;
   return `${failure.name(origin)} ${failure.describe(write)}${afterRead}. Before that, ${before}`;
 }

@@ -17,12 +17,12 @@ import {
   type NoteEvent,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
-import { mayResolveLater, type Violation } from '../check/check.ts';
-import { isOwnCall } from '../history/calls.ts';
+import { isAboutUntrueResponse, type Violation } from '../check/check.ts';
+import { isCallByProgram } from '../history/calls.ts';
 import { hasFaultIn, type RecordsSnapshot, type RunHistory, snapshotAt } from '../history/history.ts';
-import { isDuring } from '../history/origins.ts';
+import { isDuringHarnessSpan } from '../history/origins.ts';
 import { firstErrorsIn } from '../history/statements.ts';
-import { clockStep, endOf, isClockStep, passedIn } from '../history/time.ts';
+import { clockStep, endOf, isClockStep, msPassedIn } from '../history/time.ts';
 
 /** A flow that has a violation but got no fault is shown only while fewer events than this have been chosen. */
 const FEW_EVENTS = 12;
@@ -68,7 +68,7 @@ function eventsOfResources(history: RunHistory, violations: readonly Violation[]
     const violationsInFlow = violations.filter(({ order }) => order?.span?.from === start);
     const isShown = hasFaultIn(flow) || (violationsInFlow.length > 0 && shown.length < FEW_EVENTS);
     if (!isShown) continue;
-    shown.push(...(violationsInFlow.some(mayResolveLater) ? withLastBodyQuoted(flow) : flow));
+    shown.push(...(violationsInFlow.some(isAboutUntrueResponse) ? withLastBodyQuoted(flow) : flow));
     for (const violation of violationsInFlow) {
       const listed = readingFor(violation, history)?.records.find(({ order }) => order === violation.order?.name);
       if (listed !== undefined) lists.push(programNote(`lists ${listed.text}`));
@@ -99,7 +99,7 @@ function eventsOfActions(history: RunHistory, violations: readonly Violation[]):
   const [violation] = violations;
   if (violation === undefined || history.orders.length === 0) return history.events;
   const events = history.events.slice(0, violation.seenIn?.eventCount);
-  const quoted = (violations.some(mayResolveLater) ? withLastBodyQuoted(events) : events).map((event) =>
+  const quoted = (violations.some(isAboutUntrueResponse) ? withLastBodyQuoted(events) : events).map((event) =>
     event.type === 'call' && event.from === CLIENT ? { ...event, isQuoted: true } : event,
   );
   return [...quoted, ...closingNotes(violation, history)];
@@ -139,7 +139,11 @@ export function withoutQueries(events: readonly Event[], { asides }: RunHistory)
   const onlyReads = ({ access, verb, label }: CallEvent) =>
     access?.kind === 'read' || isRead(verb) || (verb === null && label.startsWith('GET '));
   const isOfQuery = (call: CallEvent) =>
-    isOwnCall(call) && !call.isOfWorker && call.fault === null && onlyReads(call) && isDuring('query', asides, call);
+    isCallByProgram(call) &&
+    !call.isOfWorker &&
+    call.fault === null &&
+    onlyReads(call) &&
+    isDuringHarnessSpan('query', asides, call);
   return events.filter((event) => event.type !== 'call' || !isOfQuery(event));
 }
 
@@ -157,12 +161,12 @@ export function withClockStepsJoined(events: readonly Event[]): readonly Event[]
     if (isChangeOfExpiry) continue;
     const continuesStep = previous !== undefined && isClockStep(previous) && isClockStep(event);
     if (continuesStep && !hasResponseBetween(previous, event, joined))
-      joined[joined.length - 1] = { ...event, ...clockStep(passedIn(previous) + passedIn(event)) };
+      joined[joined.length - 1] = { ...event, ...clockStep(msPassedIn(previous) + msPassedIn(event)) };
     else joined.push(event);
   }
   /** The time at the end of a run, in which nothing happened, tells nothing. */
-  if (passedIn(joined.at(-1)) > 0) joined.pop();
-  return joined.filter((event) => !isClockStep(event) || passedIn(event) >= SECOND);
+  if (msPassedIn(joined.at(-1)) > 0) joined.pop();
+  return joined.filter((event) => !isClockStep(event) || msPassedIn(event) >= SECOND);
 }
 
 /** A response is no event of its own, so it can fall between two steps of the clock that are neighbours in the list. */

@@ -25,11 +25,11 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import { moneyText } from '../../../conformance/harness/events/money.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
-import { isPortCall, isWebhook } from '../history/calls.ts';
+import { isUnknownProtocolCall, isWebhook } from '../history/calls.ts';
 import { shownValues } from '../history/content.ts';
 import type { CallOrigin } from '../history/origins.ts';
-import { hasLookalike, isBookkeeping, responseText } from '../history/statements.ts';
-import { clockStep, doneAt, endOf, isClockStep, passedIn, passingText, timeOf } from '../history/time.ts';
+import { differsOnlyInStateFromAnother, onlyManagesConnection, responseText } from '../history/statements.ts';
+import { clockStep, doneAt, endOf, isClockStep, msPassedIn, passingText, timeOf } from '../history/time.ts';
 import { faultText } from './failure-context.ts';
 import { markOf, type TraceRow } from './rows.ts';
 
@@ -98,7 +98,7 @@ function numbering(): (text: string) => number {
 }
 
 function withFewStatements(all: readonly Event[], essential: ReadonlySet<Event>): readonly Event[] {
-  const events = all.filter((event) => event.type !== 'call' || !isBookkeeping(event));
+  const events = all.filter((event) => event.type !== 'call' || !onlyManagesConnection(event));
   const isStatement = (event: Event) => event.type === 'call' && event.isStatement === true;
   if (events.filter(isStatement).length <= MAX_STATEMENTS) return events;
   const isInjected = (event: Event) =>
@@ -115,8 +115,8 @@ function withOneStepPerDelay(events: readonly Event[]): readonly Event[] {
   return events.flatMap((event, index) => {
     const previous = events[index - 1];
     const delayMs = previous?.type === 'note' ? previous.delayMs : undefined;
-    if (delayMs === undefined || !isClockStep(event) || passedIn(event) < delayMs) return [event];
-    const restMs = passedIn(event) - delayMs;
+    if (delayMs === undefined || !isClockStep(event) || msPassedIn(event) < delayMs) return [event];
+    const restMs = msPassedIn(event) - delayMs;
     return restMs < SECOND ? [] : [{ ...event, ...clockStep(restMs) }];
   });
 }
@@ -192,7 +192,7 @@ function endsOf({ from, to, receiver, sort }: CallEvent, origin: string): readon
 /** Returns details for a statement whose label says too little: the states that tell it from a similar one, the commands of a script, or its values. */
 function contentOf(call: CallEvent, events: readonly Event[]): string | undefined {
   const { label, states, fields = [], scriptCalls = [] } = call;
-  if (hasLookalike(call, events)) return `with ${states}`;
+  if (differsOnlyInStateFromAnother(call, events)) return `with ${states}`;
   const calls = scriptCalls.length > MAX_SCRIPT_CALLS ? [...scriptCalls.slice(0, MAX_SCRIPT_CALLS), '…'] : scriptCalls;
   const script = calls.length === 0 ? '' : `a script with ${calls.join(', ')}`;
   return joined([script, shownValues(label, fields)]) || undefined;
@@ -221,7 +221,7 @@ function momentsOfCall(
   } as const;
 
   /** The label of an exchange at a port names its server already. */
-  const needsCallee = options.namesCallees === true && !isPortCall(call);
+  const needsCallee = options.namesCallees === true && !isUnknownProtocolCall(call);
   const callee = needsCallee ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
   const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
   const detail =

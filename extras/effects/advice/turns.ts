@@ -13,10 +13,10 @@ import {
   type NoteEvent,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
-import { isOwnCall, isRestart } from '../history/calls.ts';
+import { isCallByProgram, isRestart } from '../history/calls.ts';
 import type { CallOrigin } from '../history/origins.ts';
 import { endOf, isClockStep, isDelay, sentAt, timeOf } from '../history/time.ts';
-import { changeText, type FailureContext, WEIGHT } from './failure-context.ts';
+import { changeText, type FailureContext, RELEVANCE } from './failure-context.ts';
 
 const MAX_TURNS = 6;
 
@@ -34,7 +34,7 @@ interface Turn {
 }
 
 /** Describes the last of the turns between two times, and the most relevant others, in their order. */
-export function describeTurns(failure: FailureContext, from: number, to = Infinity): string {
+export function retellRunBetween(failure: FailureContext, from: number, to = Infinity): string {
   const all = withoutFailedRetries(turnsBetween(failure, from, to));
   const turns = to === Infinity ? withoutNeedlessTime(all, failure) : all;
   const [last, ...earlier] = turns.toReversed();
@@ -73,7 +73,7 @@ function turnsBetween(failure: FailureContext, from: number, to: number): readon
 /** Adds a call or a request to the last turn if that is of its origin, and otherwise begins a new turn. */
 function addCall(call: CallEvent, turns: Turn[], failure: FailureContext): void {
   const isRequest = call.to === PROGRAM;
-  if (!isRequest && (failure.weightOf(call) === WEIGHT.nothing || failure.isPoll(call))) return;
+  if (!isRequest && (failure.relevanceOf(call) === RELEVANCE.nothing || failure.isIdleBackgroundCall(call))) return;
   const origin = failure.originOf(call);
   const last = turns.at(-1);
   const turn: Turn = last?.origin === origin ? last : { origin, calls: [], at: timeOf(call) };
@@ -89,7 +89,7 @@ function noteText(note: NoteEvent, failure: FailureContext): string | undefined 
   if (note.job === undefined) return note.retold;
   /** A job that makes calls has a turn of its own. */
   const next = failure.events[failure.events.indexOf(note) + 1];
-  return next?.type === 'call' && isOwnCall(next) ? undefined : `job ${note.job} ran`;
+  return next?.type === 'call' && isCallByProgram(next) ? undefined : `job ${note.job} ran`;
 }
 
 /** Says what the program was doing during this step of the clock: " while the program was down", or " while pay waited at …". */
@@ -134,7 +134,7 @@ function withoutNeedlessTime(turns: readonly Turn[], failure: FailureContext): r
 /** Kills, expiries, faults and the first step of the clock weigh most. Further steps of the clock weigh less than any other turn. */
 function weightOf(turn: Turn, turns: readonly Turn[], failure: FailureContext): number {
   const isFurtherTime = turn.step !== undefined && turns.find(({ step }) => step !== undefined) !== turn;
-  if (isFurtherTime) return WEIGHT.readOfAffectedRecord;
-  if (turn.text !== undefined || turn.request?.fault) return WEIGHT.decisive;
-  return Math.max(WEIGHT.relatedWrite, ...turn.calls.map((call) => failure.weightOf(call)));
+  if (isFurtherTime) return RELEVANCE.readOfAffectedRecord;
+  if (turn.text !== undefined || turn.request?.fault) return RELEVANCE.decisive;
+  return Math.max(RELEVANCE.relatedWrite, ...turn.calls.map((call) => failure.relevanceOf(call)));
 }

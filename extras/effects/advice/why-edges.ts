@@ -31,7 +31,7 @@ import {
 import type { RunHistory } from '../history/history.ts';
 import { shareTable } from '../history/statements.ts';
 import { endOf, isDelay, isDuringDelay, passingText, sentAt, timeOf } from '../history/time.ts';
-import type { EDGES } from './edge-causes.ts';
+import type { BETWEEN_SERVICES_REASONS } from './edge-causes.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { advise } from './reasons.ts';
@@ -42,7 +42,7 @@ const MAX_WRITES = 2;
 const MAX_MESSAGES = 8;
 
 interface Pattern {
-  readonly code: Exclude<keyof typeof EDGES, 'invariant/sum'>;
+  readonly code: Exclude<keyof typeof BETWEEN_SERVICES_REASONS, 'invariant/sum'>;
   /** What followed the fault, in whole sentences. It may be empty. */
   readonly text: string;
   /** The service that has to change. */
@@ -66,7 +66,7 @@ interface Trace {
 }
 
 /** `usualWrites` are the lasting writes of this action without faults. */
-export function whyAcrossEdges(
+export function whyFailsAcrossServices(
   failure: FailureContext,
   usualWrites: readonly LastingWrite[],
   { movedAt }: Violation,
@@ -100,7 +100,7 @@ export function whyAcrossEdges(
   const betweenServices = firstTwoOfEach(calls.filter(({ sort }) => sort === 'call' || sort === 'deliver'));
   const shown = [...betweenServices.slice(0, MAX_MESSAGES), ...firstTwoOfEach(writes).slice(-MAX_MESSAGES)];
   const rejections = firstTwoOfEach(calls.filter(isRejection));
-  for (const call of [...pattern.culprits, ...tries, ...rejections, ...shown]) failure.mentioned.add(call);
+  for (const call of [...pattern.culprits, ...tries, ...rejections, ...shown]) failure.eventsToShow.add(call);
   const lacks =
     missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing.map(({ name }) => name))} never took effect`;
   const terms = finding.reason.code === 'invariant/sum' ? `. Of the sum's terms, ${finding.cause}` : '';
@@ -300,7 +300,7 @@ function keepsFailing({ calls, faulted }: Pick<Trace, 'calls' | 'faulted'>): Pat
 }
 
 /** Whether a run without faults has a call between services that fails in every try. */
-export const isStuckAtCall = (calls: readonly CallEvent[]): boolean =>
+export const hasAlwaysFailingCall = (calls: readonly CallEvent[]): boolean =>
   keepsFailing({ calls, faulted: undefined }) !== undefined;
 
 /** Pattern: some writes took effect, and others are missing. */

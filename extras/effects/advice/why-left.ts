@@ -7,40 +7,45 @@
  * expectation comes from the program's own list after its `recover` command.
  */
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
-import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
+import { type Evidence, isAbortOrUndo, isDoOrPrepare, replyTextOf } from './evidence.ts';
 import { advise, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
 import { whyTwice } from './why-twice.ts';
 
-export function whyLeft(evidence: Evidence): FailureAdvice {
-  const { writes, effective, service, context } = evidence;
+export function whyLeftOver(evidence: Evidence): FailureAdvice {
+  const { writes, effectiveWrites: effective, service, context } = evidence;
   const last = writes.at(-1);
-  const made = effective.findLast((call) => !undoes(call));
+  const made = effective.findLast((call) => !isAbortOrUndo(call));
   if (last === undefined || made === undefined) return UNEXPLAINED;
   if (context.isRecovered === true) return advise('left/after-recover', { call: made.label, service });
 
   /** If the effect was made twice before any undo, what is left is the duplicate. */
-  const [, second] = effective.filter(begins);
+  const [, second] = effective.filter(isDoOrPrepare);
   if (second !== undefined) {
-    const wasFirstUndone = effective.slice(0, effective.indexOf(second)).some(undoes);
+    const wasFirstUndone = effective.slice(0, effective.indexOf(second)).some(isAbortOrUndo);
     return wasFirstUndone ? UNEXPLAINED : whyTwice(evidence);
   }
 
-  const clash = evidence.keyClash(last);
+  const clash = evidence.adviceOnReusedKey(last);
   if (clash !== undefined) return clash;
-  if (undoes(last)) return afterUndo(evidence, last, made);
+  if (isAbortOrUndo(last)) return afterUndo(evidence, last, made);
   return last.outcome === 'ok' ? afterSuccess(evidence, last) : afterError(evidence, last, made);
 }
 
 /** The last call was an abort or an undo. `made` is the last call that held or applied the effect. */
 function afterUndo(evidence: Evidence, undo: CallEvent, made: CallEvent): FailureAdvice {
-  const facts = { call: undo.label, reply: replyOf(undo), service: evidence.service, resume: evidence.resume };
+  const facts = {
+    call: undo.label,
+    reply: replyTextOf(undo),
+    service: evidence.service,
+    resume: evidence.safeRetryText,
+  };
   const { service, said } = evidence.context;
   const hadNoEffect = undo.changes.length === 0;
   /** Cancelling an A2A task need not revert what the task has done, so the usual fix, to repeat the undo, would not help. */
   if (service?.preset === 'a2a' && hadNoEffect && undo.failure !== 'not_found')
     return advise('left/task-canceled', { ...facts, said });
   if (isUnclear(undo) && hadNoEffect) {
-    const later = evidence.secondChanceAfter(undo);
+    const later = evidence.restartOrRetryAfter(undo);
     return later === undefined
       ? advise('left/undo-unconfirmed', facts)
       : advise('left/undo-not-resumed', { ...facts, later });
@@ -55,15 +60,15 @@ function afterUndo(evidence: Evidence, undo: CallEvent, made: CallEvent): Failur
 /** The last call for this effect has succeeded. The program may have given up because its next step, for another effect, was refused. */
 function afterSuccess(evidence: Evidence, last: CallEvent): FailureAdvice {
   const laterStep = evidence.callsBetween(last).findLast(({ isStatement }) => isStatement !== true);
-  const clash = evidence.keyClash(laterStep);
+  const clash = evidence.adviceOnReusedKey(laterStep);
   if (clash !== undefined) return clash;
-  const isRefused = laterStep?.outcome === 'refused' && begins(laterStep) && !evidence.isRestartedAfter(last);
+  const isRefused = laterStep?.outcome === 'refused' && isDoOrPrepare(laterStep) && !evidence.isRestartedAfter(last);
   return isRefused ? advise('left/not-undone', { call: last.label, other: laterStep.label }) : UNEXPLAINED;
 }
 
 /** The last call for this effect got an error or no response, and no undo followed. */
 function afterError(evidence: Evidence, last: CallEvent, made: CallEvent): FailureAdvice {
-  const facts = { call: last.label, reply: replyOf(last), service: evidence.service, said: evidence.context.said };
+  const facts = { call: last.label, reply: replyTextOf(last), service: evidence.service, said: evidence.context.said };
   if (last.verb !== made.verb) {
     const isRefusedCommit = last.verb === 'commit' && !isUnclear(last);
     return isRefusedCommit ? advise('left/commit-refused', facts) : UNEXPLAINED;

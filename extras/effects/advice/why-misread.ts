@@ -7,10 +7,10 @@
  * of the program. Under the fault `pending` the provider decides later, and under `error-stored` it repeats its 500 for every retry with the key.
  */
 import { changesIn } from '../../../conformance/harness/events/events.ts';
-import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
+import { type Evidence, isAbortOrUndo, isDoOrPrepare, replyTextOf } from './evidence.ts';
 import { advise, type FailureAdvice } from './reasons.ts';
 
-export function whyMisread(rule: string, evidence: Evidence): FailureAdvice | undefined {
+export function whyProviderWasMisread(rule: string, evidence: Evidence): FailureAdvice | undefined {
   if (rule === 'SAGA-DOUBLE') return misreadBeforeDouble(evidence);
   if (rule === 'SAGA-LEAK') return misreadBeforeLeak(evidence);
   return rule === 'SAGA-SUCCESS' ? misreadAsSuccess(evidence) : undefined;
@@ -19,12 +19,12 @@ export function whyMisread(rule: string, evidence: Evidence): FailureAdvice | un
 /** Finds a call that the provider had only accepted, and had not decided yet. A call's `caveat` says why its response was not final. */
 function misreadAsSuccess({ writes }: Evidence): FailureAdvice | undefined {
   const last = writes.findLast(({ outcome }) => outcome === 'ok');
-  if (last?.caveat !== 'undecided' || undoes(last) || last.isPage) return undefined;
-  return advise('missing/undecided', { call: last.label, reply: replyOf(last) });
+  if (last?.caveat !== 'undecided' || isAbortOrUndo(last) || last.isPage) return undefined;
+  return advise('missing/undecided', { call: last.label, reply: replyTextOf(last) });
 }
 
 function misreadBeforeDouble(evidence: Evidence): FailureAdvice | undefined {
-  const [first, second] = evidence.effective.filter(begins);
+  const [first, second] = evidence.effectiveWrites.filter(isDoOrPrepare);
   if (first === undefined || second === undefined) return undefined;
   const lookup = evidence.lookupBetween(first, second);
   const facts = { call: second.label, service: evidence.service, lookup: lookup?.label ?? '' };
@@ -45,9 +45,9 @@ function misreadBeforeDouble(evidence: Evidence): FailureAdvice | undefined {
 function misreadBeforeLeak(evidence: Evidence): FailureAdvice | undefined {
   const last = evidence.writes.at(-1);
   if (last === undefined) return undefined;
-  const facts = { call: last.label, reply: replyOf(last), service: evidence.service, said: evidence.context.said };
+  const facts = { call: last.label, reply: replyTextOf(last), service: evidence.service, said: evidence.context.said };
   if (last.failure === 'key_in_use') return advise('left/key-busy', facts);
-  if (!undoes(last)) return last.fault === 'pending' ? advise('left/undecided', facts) : undefined;
+  if (!isAbortOrUndo(last)) return last.fault === 'pending' ? advise('left/undecided', facts) : undefined;
 
   /** The last call was an undo, and it has not reverted the effect. */
   if (last.caveat === 'undecided') return advise('left/undo-failed-later', facts);

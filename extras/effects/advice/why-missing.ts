@@ -6,18 +6,18 @@
 
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { endOf, sentAt } from '../history/time.ts';
-import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
+import { type Evidence, isAbortOrUndo, isDoOrPrepare, replyTextOf } from './evidence.ts';
 import { advise, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
 
 export function whyMissing(evidence: Evidence): FailureAdvice {
-  const undo = evidence.effective.find(undoes);
+  const undo = evidence.effectiveWrites.find(isAbortOrUndo);
   return undo === undefined ? whyNeverMade(evidence) : whySuccessAfterUndo(evidence, undo);
 }
 
 /** The program has made the effect, has undone it, and has reported success all the same. */
 function whySuccessAfterUndo(evidence: Evidence, undo: CallEvent): FailureAdvice {
   const { writes, context } = evidence;
-  const hasGotStoredSuccess = writes.slice(writes.indexOf(undo)).some((call) => call.isReplay && begins(call));
+  const hasGotStoredSuccess = writes.slice(writes.indexOf(undo)).some((call) => call.isReplay && isDoOrPrepare(call));
   if (hasGotStoredSuccess) return advise('missing/stored-success', {});
   const isRestartedScript = context.client === undefined && evidence.isRestartedAfter(undo);
   return isRestartedScript ? advise('missing/undone', { call: undo.label, said: context.said }) : UNEXPLAINED;
@@ -25,16 +25,16 @@ function whySuccessAfterUndo(evidence: Evidence, undo: CallEvent): FailureAdvice
 
 /** The last call that should have made the effect has failed, and the program has ignored that, or has forgotten it. */
 function whyNeverMade(evidence: Evidence): FailureAdvice {
-  const { writes, effective, resume, context } = evidence;
-  const last = writes.findLast((call) => !undoes(call));
-  const clash = evidence.keyClash(last);
+  const { writes, effectiveWrites: effective, safeRetryText: resume, context } = evidence;
+  const last = writes.findLast((call) => !isAbortOrUndo(call));
+  const clash = evidence.adviceOnReusedKey(last);
   if (clash !== undefined) return clash;
   if (last === undefined || last.outcome === 'ok') return UNEXPLAINED;
   const hasSomeTryTakenEffect = effective.some(({ verb, outcome }) => verb === last.verb && outcome !== 'refused');
   if (hasSomeTryTakenEffect) return UNEXPLAINED;
 
-  const later = evidence.secondChanceAfter(last);
-  const facts = { call: last.label, reply: replyOf(last), later: later ?? '', resume, said: context.said };
+  const later = evidence.restartOrRetryAfter(last);
+  const facts = { call: last.label, reply: replyTextOf(last), later: later ?? '', resume, said: context.said };
   if (isUnclear(last)) return advise(later === undefined ? 'missing/unclear' : 'missing/not-resumed', facts);
   if (later !== undefined) return advise('missing/refusal-forgotten', facts);
   if (writes.some((call) => isDeclinedAfterSuccess(call, evidence)))
@@ -50,7 +50,7 @@ function isDeclinedAfterSuccess(call: CallEvent, evidence: Evidence): boolean {
 }
 
 export function whyPhantom({ writes }: Evidence): FailureAdvice {
-  const last = writes.findLast(begins);
+  const last = writes.findLast(isDoOrPrepare);
   if (last !== undefined && isUnclear(last)) return advise('phantom/unclear', { call: last.label });
-  return advise('phantom/never-done', { fate: last === undefined ? 'was never sent' : `was ${replyOf(last)}` });
+  return advise('phantom/never-done', { fate: last === undefined ? 'was never sent' : `was ${replyTextOf(last)}` });
 }

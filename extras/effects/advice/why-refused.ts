@@ -4,7 +4,7 @@
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
-import { type Evidence, replyOf, requestText } from './evidence.ts';
+import { type Evidence, replyTextOf, requestText } from './evidence.ts';
 import { advise, type FailureAdvice } from './reasons.ts';
 
 /** Laravel responds 419 to a request without its CSRF token. */
@@ -24,7 +24,7 @@ export function whyRefused(
   failed: CallEvent | undefined,
   leftHeld: readonly string[],
 ): FailureAdvice {
-  const facts = { request: failed?.label ?? requestText(failed), reply: replyOf(failed) };
+  const facts = { request: failed?.label ?? requestText(failed), reply: replyTextOf(failed) };
   const laterCalls = evidence.callsBetween(failed);
   const notFound = laterCalls.find(({ failure }) => failure === 'not_found');
   if (notFound !== undefined)

@@ -9,15 +9,21 @@
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import { type CallEvent, isCrash } from '../../../conformance/harness/events/events.ts';
 import { type CallOrigin, GIVEN } from '../history/origins.ts';
-import { isClockStep, isDelay, passedIn, timeOf } from '../history/time.ts';
-import { undoes } from './evidence.ts';
+import { isClockStep, isDelay, msPassedIn, timeOf } from '../history/time.ts';
+import { isAbortOrUndo } from './evidence.ts';
 import { type FailureContext, isFaultedOrFailed, isReading } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
-import { lostWrite } from './lost-writes.ts';
-import { causeWithCaller, causeWithConcurrentRequests, whoFilledOutbox } from './parties.ts';
-import { isUndisturbed } from './patterns.ts';
-import { firstOverlap, overlap, staleRead } from './races.ts';
-import { duplicateCarriedOut, inSequence, paidLate, skippedByRetry, swallowedError } from './sequences.ts';
+import { lostWritePattern } from './lost-writes.ts';
+import { causeWithCaller, causeWithConcurrentRequests, outboxWritersText } from './parties.ts';
+import { hasNoFailureOrDelay } from './patterns.ts';
+import { firstOverlap, overlapPattern, staleReadPattern } from './races.ts';
+import {
+  duplicateCarriedOutPattern,
+  paidAfterClosingPattern,
+  retellWithoutPattern,
+  skippedByRetryPattern,
+  swallowedErrorPattern,
+} from './sequences.ts';
 
 /** This matches the reason codes that speak of the program's calls to a provider, apart from those that blame the file. */
 const ABOUT_CALLS = /^(twice|left|missing|phantom)\/(?!key-elsewhere|mock|no-fault-)/;
@@ -39,27 +45,27 @@ export function explainByOrigins(failure: FailureContext): Explanation {
   const needsPattern = code === 'unexplained' || code === 'invariant/changed' || isDiagnosisTooNarrow(failure);
   if (needsPattern) return combined(failure, withUnsentUndo(failure, byPattern(failure)));
   const cause = ABOUT_CALLS.test(code) ? causeWithOrigins(failure) : finding.cause;
-  const mayComeFromOutbox = failure.isDouble && !failure.calls.some(isFaultedOrFailed);
-  return { ...finding, cause: mayComeFromOutbox ? cause + whoFilledOutbox(failure) : cause };
+  const mayComeFromOutbox = failure.isDuplicatedEffect && !failure.calls.some(isFaultedOrFailed);
+  return { ...finding, cause: mayComeFromOutbox ? cause + outboxWritersText(failure) : cause };
 }
 
 const causeWithOrigins = (failure: FailureContext): string =>
-  failure.isDouble ? causeWithConcurrentRequests(failure) : causeWithCaller(failure);
+  failure.isDuplicatedEffect ? causeWithConcurrentRequests(failure) : causeWithCaller(failure);
 
 /** Returns the first pattern that fits. The order matters: a specific pattern goes before a general one. */
 const byPattern = (failure: FailureContext): Explanation =>
-  lostWrite(failure) ??
-  staleRead(failure) ??
-  paidLate(failure) ??
-  swallowedError(failure) ??
-  overlap(failure) ??
-  duplicateCarriedOut(failure) ??
-  skippedByRetry(failure) ??
-  inSequence(failure);
+  lostWritePattern(failure) ??
+  staleReadPattern(failure) ??
+  paidAfterClosingPattern(failure) ??
+  swallowedErrorPattern(failure) ??
+  overlapPattern(failure) ??
+  duplicateCarriedOutPattern(failure) ??
+  skippedByRetryPattern(failure) ??
+  retellWithoutPattern(failure);
 
 /** A reason about single calls is too narrow if several origins, or time, had a part in them. */
 function isDiagnosisTooNarrow(failure: FailureContext): boolean {
-  const { finding, writes, calls, events, origins, spec } = failure;
+  const { finding, affectingWrites: writes, calls, events, origins, spec } = failure;
   const { code } = finding.reason;
   if (!ABOUT_CALLS.test(code)) return false;
   const writingOrigins = new Set(writes.map((call) => failure.originOf(call)));
@@ -93,20 +99,20 @@ function combined(failure: FailureContext, pattern: Explanation): Explanation {
 }
 
 /** Whether the call was sent again after a kill, and the downtime was so short that the provider would still have known a stable key. */
-function wouldKeyOutlastDowntime({ finding, events, writes, spec }: FailureContext): boolean {
+function wouldKeyOutlastDowntime({ finding, events, affectingWrites: writes, spec }: FailureContext): boolean {
   const [first, second] = writes;
   const lacksKey = ['twice/new-key', 'twice/no-key', 'twice/no-lookup'].includes(finding.reason.code);
   if (!lacksKey || first === undefined || second === undefined) return false;
   const between = events.slice(events.indexOf(first), events.indexOf(second));
-  const passedMs = between.reduce((sum, event) => sum + passedIn(event), 0);
+  const passedMs = between.reduce((sum, event) => sum + msPassedIn(event), 0);
   return between.some(isCrash) && passedMs <= retryWindowOf(spec);
 }
 
 /** If an effect is left at a provider and nothing has tried to take it back, the cause ends with "No undo (ROUTE) was sent". */
 function withUnsentUndo(failure: FailureContext, explanation: Explanation): Explanation {
-  const { finding, calls, writes, routes } = failure;
+  const { finding, calls, affectingWrites: writes, routes } = failure;
   const isLeftAtProvider = finding.rule === 'SAGA-LEAK' && finding.isAtProvider === true;
-  const wasUndoTried = calls.some((call) => undoes(call) && call.effect === finding.effect);
+  const wasUndoTried = calls.some((call) => isAbortOrUndo(call) && call.effect === finding.effect);
   if (!isLeftAtProvider || wasUndoTried || explanation.fix !== '') return explanation;
 
   const made = writes.findLast((call) => failure.mayBeForAffectedOrder(call));
@@ -129,7 +135,7 @@ function loneRefusalText(made: CallEvent, failure: FailureContext): string | und
   const isUnrelated = ({ name, request }: CallOrigin) =>
     name === GIVEN || (request !== undefined && !failure.mayBeForAffectedOrder(request));
   const isOnlyRelatedOrigin = failure.origins.every((each) => each === origin || isUnrelated(each));
-  const hasNothingElseFailed = isUndisturbed(failure) && !failure.events.some(isCrash);
+  const hasNothingElseFailed = hasNoFailureOrDelay(failure) && !failure.events.some(isCrash);
   if (origin.request?.outcome !== 'refused' || !isOnlyRelatedOrigin || !hasNothingElseFailed) return undefined;
   const writesSince = origin.calls.filter((call) => timeOf(call) >= timeOf(made) && !isReading(call));
   return `${failure.name(origin)} ${failure.describeAll(writesSince, origin.request)}`;

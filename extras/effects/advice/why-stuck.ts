@@ -4,9 +4,9 @@
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, isUnclear } from '../../../conformance/harness/events/events.ts';
-import { isOwnCall, isRestart, lockedOutAt } from '../history/calls.ts';
-import type { Limit } from '../history/history.ts';
-import { keyClashIn, replyOf, requestText } from './evidence.ts';
+import { isCallByProgram, isRestart, lastCallIfBlockedByLock } from '../history/calls.ts';
+import type { ExceededRunLimit } from '../history/history.ts';
+import { adviceOnReusedKeyIn, replyTextOf, requestText } from './evidence.ts';
 import { faultText } from './failure-context.ts';
 import { advise, type FailureAdvice } from './reasons.ts';
 
@@ -14,13 +14,13 @@ import { advise, type FailureAdvice } from './reasons.ts';
 export function whyStuck(
   events: readonly Event[],
   { limits }: Spec,
-  limit: Limit | undefined,
+  limit: ExceededRunLimit | undefined,
   said = '',
 ): FailureAdvice {
-  const lockedOut = lockedOutAt(events);
+  const lockedOut = lastCallIfBlockedByLock(events);
   if (lockedOut !== undefined) return advise('redis/lock-left', { statement: lockedOut.label });
 
-  const calls = callsIn(events).filter(isOwnCall);
+  const calls = callsIn(events).filter(isCallByProgram);
   const last = calls.at(-1);
   const lastRestart = events.findLastIndex(isRestart);
   const isSilentSinceRestart = lastRestart >= 0 && (last === undefined || events.indexOf(last) < lastRestart);
@@ -28,7 +28,9 @@ export function whyStuck(
   const keepsRetryingRefusal = last?.outcome === 'refused' && triesOfLast > 2 && !isSilentSinceRestart;
   if (keepsRetryingRefusal) {
     const end = limit?.kind === 'calls' ? `made more than ${limits.calls} calls` : 'never reported an outcome';
-    return keyClashIn(events) ?? advise('ends/refusal-retried', { call: last.label, reply: replyOf(last), end });
+    return (
+      adviceOnReusedKeyIn(events) ?? advise('ends/refusal-retried', { call: last.label, reply: replyTextOf(last), end })
+    );
   }
 
   /** Without a limit, the script has exited each time, and its restarts are used up. */

@@ -7,12 +7,12 @@
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { endOf, sentAt } from '../history/time.ts';
-import { begins, type Evidence, replyOf, requestText } from './evidence.ts';
+import { type Evidence, isDoOrPrepare, replyTextOf, requestText } from './evidence.ts';
 import { advise, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
 
 /** `isDoubled` picks the calls that were doubled: those that begin the effect, or those that undo it. */
-export function whyTwice(evidence: Evidence, isDoubled: (call: CallEvent) => boolean = begins): FailureAdvice {
-  const [first, second] = evidence.effective.filter(isDoubled);
+export function whyTwice(evidence: Evidence, isDoubled: (call: CallEvent) => boolean = isDoOrPrepare): FailureAdvice {
+  const [first, second] = evidence.effectiveWrites.filter(isDoubled);
   if (first === undefined || second === undefined) return UNEXPLAINED;
   if (evidence.isFaultless) return withoutFaults(evidence, first, second);
 
@@ -34,18 +34,18 @@ function withoutFaults(evidence: Evidence, first: CallEvent, second: CallEvent):
   const isInOneRequest = firstRequest === evidence.requestBefore(second);
   const isRetryOfProgram = isInOneRequest && first.label === second.label && first.key === second.key;
   if (isRetryOfProgram && first.text !== undefined)
-    return advise('twice/mock-answer', { call: second.label, reply: replyOf(first), text: excerpt(first.text) });
+    return advise('twice/mock-answer', { call: second.label, reply: replyTextOf(first), text: excerpt(first.text) });
   const isRetryOfClient = !isInOneRequest && firstRequest !== undefined && isUnclear(firstRequest);
   if (isRetryOfClient)
-    return advise('twice/no-fault-unclear', { request: requestText(firstRequest), reply: replyOf(firstRequest) });
-  return advise('twice/no-fault', { call: second.label, reply: replyOf(first) });
+    return advise('twice/no-fault-unclear', { request: requestText(firstRequest), reply: replyTextOf(firstRequest) });
+  return advise('twice/no-fault', { call: second.label, reply: replyTextOf(first) });
 }
 
 function whenSentAgain(evidence: Evidence, first: CallEvent, second: CallEvent): string {
   const again = `${second.label} was sent again`;
   if (second.phase === 'recover') return `during "recover" ${again}`;
   if (first.incarnation !== second.incarnation)
-    return `after the restart the ${begins(first) ? 'request' : first.verb} was sent again`;
+    return `after the restart the ${isDoOrPrepare(first) ? 'request' : first.verb} was sent again`;
   if (second.phase === 'background') return `later, in the background, ${again}`;
   if (first.outcome !== 'ok') return `after a try without a clear answer ${again}`;
   if (first.fault !== 'reply-slow' && sentAt(second) < endOf(first)) return `before it was answered ${again}`;

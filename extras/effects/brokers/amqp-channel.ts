@@ -4,7 +4,7 @@
  * cannot be reset between runs.
  */
 import { bodyOf, type Command, Fields } from './amqp-frames.ts';
-import { GENERATED_NAME, type Label } from './relayed-connection.ts';
+import { type BrokerMessageLabel, GENERATED_NAME } from './relayed-connection.ts';
 
 /** RabbitMQ's own names, and those that aio-pika and Spring make up in their place. */
 const GENERATED = /^(amq\.gen-|amq\.rabbitmq\.reply-to|amq_[0-9a-fx]{12}|spring\.gen-)/;
@@ -12,7 +12,7 @@ const GENERATED = /^(amq\.gen-|amq\.rabbitmq\.reply-to|amq_[0-9a-fx]{12}|spring\
 const shown = (name: string): string => (GENERATED.test(name) ? GENERATED_NAME : name);
 
 /** AMQP cannot list what a broker has. But every declaration passes the harness, which notes it here. */
-export interface Declared {
+export interface BrokerDeclarations {
   /** Some queue or message has been given a lifetime, or is of a kind that has timers of its own. */
   hasTimers?: boolean;
   hasDeadLetterRoute?: boolean;
@@ -29,12 +29,12 @@ export class AmqpChannel {
   isClosed = false;
   /** How many publications there have been since the client asked for confirms. Undefined if it has not. */
   publishedCount: number | undefined;
-  private readonly declared: Declared;
+  private readonly declared: BrokerDeclarations;
   private readonly exclusiveQueues: Set<string>;
   /** The queue of each consumer, by its tag. One that was cancelled may still get deliveries that were on their way. */
   private readonly consumers = new Map<string, Source & { isCancelled?: boolean }>();
   /** The deliveries that await an acknowledgement, by their tags. */
-  private readonly unacknowledged = new Map<number, Label>();
+  private readonly unacknowledged = new Map<number, BrokerMessageLabel>();
   /** The requests that await a response, the oldest first. */
   private readonly consumeRequests: Source[] = [];
   private readonly declareRequests: { readonly isExclusive: boolean }[] = [];
@@ -45,7 +45,7 @@ export class AmqpChannel {
   private uncommitted: Set<string> | undefined;
 
   /** `exclusiveQueues` are those of the channel's connection. */
-  constructor(declared: Declared, exclusiveQueues: Set<string>) {
+  constructor(declared: BrokerDeclarations, exclusiveQueues: Set<string>) {
     this.declared = declared;
     this.exclusiveQueues = exclusiveQueues;
   }
@@ -60,7 +60,7 @@ export class AmqpChannel {
   }
 
   /** Returns the label of a client's command, or undefined if the command is no publication, commit or acknowledgement. */
-  labelOf({ method, bytes }: Command): Label | undefined {
+  labelOf({ method, bytes }: Command): BrokerMessageLabel | undefined {
     const fields = new Fields(bytes);
     switch (method) {
       case 'basic.publish': {
@@ -139,7 +139,7 @@ export class AmqpChannel {
   }
 
   /** Takes a command of the server as it arrives, and returns its label if it is a delivery. */
-  noteReceived({ method, bytes }: Command): Label | undefined {
+  noteReceived({ method, bytes }: Command): BrokerMessageLabel | undefined {
     const fields = new Fields(bytes);
     switch (method) {
       case 'basic.deliver':
@@ -177,12 +177,18 @@ export class AmqpChannel {
     for (const each of this.unacknowledged.keys()) if (each < tag || tag === 0) this.unacknowledged.delete(each);
   }
 
-  private noteDelivery(verb: string, source: Source | undefined, fields: Fields, bytes: Buffer): Label {
+  private noteDelivery(verb: string, source: Source | undefined, fields: Fields, bytes: Buffer): BrokerMessageLabel {
     const tag = fields.longLong();
     const [isRedelivery = false] = fields.flags();
     const [_exchange, routingKey] = [fields.shortString(), fields.shortString()];
     const content = `${shown(routingKey)} ${bodyOf(bytes)}`;
-    const label: Label = { sort: 'deliver', verb, subject: shown(source?.queue ?? ''), isRedelivery, content };
+    const label: BrokerMessageLabel = {
+      sort: 'deliver',
+      verb,
+      subject: shown(source?.queue ?? ''),
+      isRedelivery,
+      content,
+    };
     if (source?.needsAck !== false) this.unacknowledged.set(tag, label);
     return label;
   }

@@ -7,7 +7,7 @@
  * clock jumps, or while a message is held.
  */
 import { clearInterval, setInterval } from '../../../conformance/io/timers.ts';
-import { AmqpChannel, type Declared } from './amqp-channel.ts';
+import { AmqpChannel, type BrokerDeclarations } from './amqp-channel.ts';
 import {
   type Command,
   Fields,
@@ -19,7 +19,7 @@ import {
   shortString,
   startsTimer,
 } from './amqp-frames.ts';
-import { type Ends, type Label, RelayedConnection } from './relayed-connection.ts';
+import { type BrokerMessageLabel, RelayedConnection, type SocketsAndHandler } from './relayed-connection.ts';
 
 export interface Login {
   readonly username: string;
@@ -38,7 +38,7 @@ export class AmqpWire extends RelayedConnection<Command> {
   /** The exclusive queues of this connection, which no other connection can inspect. */
   readonly exclusiveQueues = new Set<string>();
   private readonly login: Login;
-  private readonly declared: Declared;
+  private readonly declared: BrokerDeclarations;
   private readonly channels = new Map<number, AmqpChannel>();
   private quietMs = 0;
   private isOpen = false;
@@ -46,7 +46,7 @@ export class AmqpWire extends RelayedConnection<Command> {
   private heartbeatSeconds = 0;
   private heartbeatTimer: NodeJS.Timeout | undefined;
 
-  constructor(ends: Ends, login: Login, declared: Declared) {
+  constructor(ends: SocketsAndHandler, login: Login, declared: BrokerDeclarations) {
     super(ends);
     this.login = login;
     this.declared = declared;
@@ -64,7 +64,7 @@ export class AmqpWire extends RelayedConnection<Command> {
 
   /** True if the last command is so long ago that the broker needs no timer for it. */
   get isQuiet(): boolean {
-    return this.quietMs > QUIET_MS && !this.isLeaving;
+    return this.quietMs > QUIET_MS && !this.isBeingClosed;
   }
 
   /** Is called after each jump of the virtual clock. */
@@ -73,7 +73,7 @@ export class AmqpWire extends RelayedConnection<Command> {
     this.sendHeartbeat();
   }
 
-  protected labelOf(command: Command): Label | undefined {
+  protected labelOf(command: Command): BrokerMessageLabel | undefined {
     return this.channels.get(command.channel)?.labelOf(command);
   }
 
@@ -87,11 +87,11 @@ export class AmqpWire extends RelayedConnection<Command> {
     return command.bytes;
   }
 
-  protected async barrierAfter(sent: Command): Promise<void> {
+  protected async awaitBrokerHandled(sent: Command): Promise<void> {
     const channel = this.channels.get(sent.channel);
     if (channel === undefined || channel.isClosed || !this.isOpen) return;
     const isResponse = this.askForResponseTo(sent, channel);
-    await this.responseThat(
+    await this.awaitResponseMatching(
       (command) => !this.isOpen || channel.isClosed || (command.channel === sent.channel && isResponse(command)),
     );
   }
@@ -101,7 +101,7 @@ export class AmqpWire extends RelayedConnection<Command> {
     if (!this.isOpen) return;
     const noFailedMethod = integer(0, 4);
     this.writeToBroker(methodFrame(0, 'connection.close', integer(REPLY_SUCCESS, 2), shortString(''), noFailedMethod));
-    await this.responseThat(() => !this.isOpen);
+    await this.awaitResponseMatching(() => !this.isOpen);
   }
 
   /** Returns a test for the command by which the broker shows that it has dealt with the one that was sent. */

@@ -3,7 +3,7 @@
  * message. So a message counts as a delivery only if it comes from a stream, or if a program has published to its subject.
  */
 import type { NatsOperation } from './nats-frames.ts';
-import { GENERATED_NAME, type Label } from './relayed-connection.ts';
+import { type BrokerMessageLabel, GENERATED_NAME } from './relayed-connection.ts';
 
 const ACK_PREFIX = '$JS.ACK.';
 /** Requests to the server itself, and its flow control. */
@@ -36,7 +36,7 @@ export class NatsTraffic {
   private readonly deliveredSubjects = new Map<string, string>();
 
   /** Returns the label of a program's operation, or undefined if it is no publication or acknowledgement. */
-  labelOf({ name, words: [subject = ''], payload }: NatsOperation): Label | undefined {
+  labelOf({ name, words: [subject = ''], payload }: NatsOperation): BrokerMessageLabel | undefined {
     if (name !== 'PUB') return undefined;
     if (!OF_SERVER.test(subject))
       return {
@@ -65,7 +65,7 @@ export class NatsTraffic {
   }
 
   /** Takes an operation of the server as it arrives, and returns its label if it is a delivery. */
-  noteReceived(operation: NatsOperation): Label | undefined {
+  noteReceived(operation: NatsOperation): BrokerMessageLabel | undefined {
     const [subject = ''] = operation.words;
     const ackSubject = ackSubjectOf(operation);
     const isFromProgram = operation.name === 'MSG' && this.publishedSubjects.has(subject);

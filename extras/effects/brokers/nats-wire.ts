@@ -3,10 +3,10 @@
  * `relayed-connection.ts` keeps the order of the messages. For an operation of the program it calls `labelOf`, then `forward` as it passes the operation on,
  * and then `awaitBrokerHandled` if the response is to be lost.
  */
-import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
 import { lineOf, type NatsOperation, onOperations, publicationOf } from './nats-frames.ts';
 import { ackSubjectOf, type NatsTraffic } from './nats-traffic.ts';
-import { type Ends, type Label, RelayedConnection } from './relayed-connection.ts';
+import { type BrokerMessageLabel, RelayedConnection, type SocketsAndHandler } from './relayed-connection.ts';
 
 /** JSON leaves out a field that is undefined. */
 const NO_CREDENTIALS = { user: undefined, pass: undefined, jwt: undefined, nkey: undefined, sig: undefined };
@@ -24,7 +24,7 @@ export class NatsWire extends RelayedConnection<NatsOperation> {
   private pingCount = 0;
   private pongCount = 0;
 
-  constructor(ends: Ends, token: string, traffic: NatsTraffic) {
+  constructor(ends: SocketsAndHandler, token: string, traffic: NatsTraffic) {
     super(ends);
     this.token = token;
     this.traffic = traffic;
@@ -32,7 +32,7 @@ export class NatsWire extends RelayedConnection<NatsOperation> {
     onOperations(ends.far, (operation) => this.receive(operation));
   }
 
-  protected labelOf(operation: NatsOperation): Label | undefined {
+  protected labelOf(operation: NatsOperation): BrokerMessageLabel | undefined {
     return this.traffic.labelOf(operation);
   }
 
@@ -51,7 +51,7 @@ export class NatsWire extends RelayedConnection<NatsOperation> {
     return bytes;
   }
 
-  protected barrierAfter(): Promise<void> {
+  protected awaitBrokerHandled(): Promise<void> {
     return this.ping();
   }
 
@@ -71,7 +71,7 @@ export class NatsWire extends RelayedConnection<NatsOperation> {
   private ping(): Promise<void> {
     const number = ++this.pingCount;
     this.writeToBroker(lineOf('PING'));
-    return this.responseThat(() => this.pongCount >= number);
+    return this.awaitResponseMatching(() => this.pongCount >= number);
   }
 
   private receive(operation: NatsOperation): void {
@@ -85,6 +85,6 @@ export class NatsWire extends RelayedConnection<NatsOperation> {
 
 /** Changes the JSON object of an INFO or a CONNECT. One that is no JSON stays, for its receiver to refuse. */
 function withFields({ name, bytes }: NatsOperation, fields: object): Buffer {
-  const given = attempt((): object => JSON.parse(bytes.toString('utf8', name.length)));
+  const given = undefinedIfThrows((): object => JSON.parse(bytes.toString('utf8', name.length)));
   return given === undefined ? bytes : lineOf(name, JSON.stringify({ ...given, ...fields }));
 }

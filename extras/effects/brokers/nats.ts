@@ -7,11 +7,11 @@ import { delimiter } from 'node:path';
 import { whyLibraryCannotReach } from '../../../conformance/harness/clock/executables.ts';
 import { doesLauncherWork } from '../../../conformance/harness/clock/launcher-trial.ts';
 import { installedPath } from '../../../conformance/harness/stores/server-workspace.ts';
-import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
 import { NatsAdmin } from './nats-admin.ts';
 import { NatsTraffic } from './nats-traffic.ts';
 import { NatsWire } from './nats-wire.ts';
-import type { Ends } from './relayed-connection.ts';
+import type { SocketsAndHandler } from './relayed-connection.ts';
 import { BrokerServer } from './server.ts';
 import { awaitStart } from './workspace.ts';
 
@@ -32,7 +32,7 @@ const serverPath = (): string =>
 
 /** Returns why the installed server cannot follow the virtual clock, or undefined if it can. */
 export const whyNatsIgnoresClock = (): string | undefined => {
-  const why = attempt(() => whyLibraryCannotReach(serverPath(), { allowsGo: true }));
+  const why = undefinedIfThrows(() => whyLibraryCannotReach(serverPath(), { allowsGo: true }));
   return why === undefined || doesLauncherWork() ? undefined : `${why}, and this machine cannot trace it`;
 };
 
@@ -49,7 +49,7 @@ export class Nats extends BrokerServer<NatsWire> {
   }
 
   protected async launch(port: number): Promise<void> {
-    const { site } = this;
+    const { workspace: site } = this;
     this.admin = undefined;
     const withoutLauncher = this.timers === 'hidden' && { FINALITY_GO: '1' };
     const variables = this.setting.clock && { ...this.setting.clock, ...withoutLauncher, GOMAXPROCS: '1' };
@@ -65,8 +65,8 @@ export class Nats extends BrokerServer<NatsWire> {
     );
   }
 
-  protected newWire(ends: Ends): NatsWire {
-    return new NatsWire(ends, this.site.password, this.traffic);
+  protected newWire(ends: SocketsAndHandler): NatsWire {
+    return new NatsWire(ends, this.workspace.password, this.traffic);
   }
 
   protected async isEmpty(): Promise<boolean> {
@@ -98,7 +98,7 @@ export class Nats extends BrokerServer<NatsWire> {
   private async connectedAdmin(): Promise<NatsAdmin> {
     await this.start();
     if (this.admin === undefined || this.admin.isClosed)
-      this.admin = new NatsAdmin(await this.connect(), this.site.password);
+      this.admin = new NatsAdmin(await this.connect(), this.workspace.password);
     return this.admin;
   }
 }

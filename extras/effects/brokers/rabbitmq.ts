@@ -2,11 +2,11 @@
 import type { Channel } from 'amqplib';
 import { waitUntil } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import type { Declared } from './amqp-channel.ts';
+import type { BrokerDeclarations } from './amqp-channel.ts';
 import { AmqpWire, type Login } from './amqp-wire.ts';
 import { RabbitMqAdmin } from './rabbitmq-admin.ts';
 import { launchRabbitMq } from './rabbitmq-launch.ts';
-import type { Ends } from './relayed-connection.ts';
+import type { SocketsAndHandler } from './relayed-connection.ts';
 import { BrokerServer } from './server.ts';
 
 /** A message may expire, and so move to a queue that has just been purged. */
@@ -17,9 +17,9 @@ const UNLOCKING_MS = 30_000;
 type Count = (channel: Channel, queue: string) => Promise<{ readonly messageCount: number }>;
 
 export class RabbitMq extends BrokerServer<AmqpWire> {
-  private readonly login: Login = { username: 'finality', password: this.site.password };
+  private readonly login: Login = { username: 'finality', password: this.workspace.password };
   /** The queues and exchanges that the relayed connections (`wires`) have declared, since AMQP cannot list them. */
-  private readonly declared: Declared = { queues: new Set(), exchanges: new Set() };
+  private readonly declared: BrokerDeclarations = { queues: new Set(), exchanges: new Set() };
   private admin: RabbitMqAdmin | undefined;
 
   /** While no queue has a timer and no command is recent, the virtual clock may ignore the server's timers (`idle`). Otherwise it heeds them (`published`). */
@@ -37,10 +37,10 @@ export class RabbitMq extends BrokerServer<AmqpWire> {
 
   protected launch(port: number): Promise<void> {
     this.admin = undefined;
-    return launchRabbitMq(this.site, port, this.login, this.setting);
+    return launchRabbitMq(this.workspace, port, this.login, this.setting);
   }
 
-  protected newWire(ends: Ends): AmqpWire {
+  protected newWire(ends: SocketsAndHandler): AmqpWire {
     return new AmqpWire(ends, this.login, this.declared);
   }
 

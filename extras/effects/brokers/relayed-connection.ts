@@ -8,13 +8,13 @@ import { within } from '../../../conformance/io/clock.ts';
 import type { BrokerMessage } from './broker.ts';
 import { OrderedQueue, writeTo } from './ordered-queue.ts';
 
-export interface Ends {
+export interface SocketsAndHandler {
   readonly near: Socket;
   readonly far: Socket;
-  deal(message: BrokerMessage): Promise<void>;
+  onBrokerMessage(message: BrokerMessage): Promise<void>;
 }
 
-export type Label = Omit<BrokerMessage, 'send' | 'cut'>;
+export type BrokerMessageLabel = Omit<BrokerMessage, 'send' | 'cut'>;
 
 /** Stands for a name that differs from run to run. */
 export const GENERATED_NAME = 'reply';
@@ -29,8 +29,8 @@ export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }>
   /** What `onBrokerMessage` has thrown. */
   failure: unknown;
   /** True once the program's side is gone. */
-  isLeaving = false;
-  private readonly ends: Ends;
+  isBeingClosed = false;
+  private readonly ends: SocketsAndHandler;
   private readonly toBroker: OrderedQueue;
   private readonly toProgram: OrderedQueue;
   private readonly farClosed: Promise<void>;
@@ -38,7 +38,7 @@ export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }>
   /** True once nothing more is passed on to the program. */
   private isMuted = false;
 
-  constructor(ends: Ends) {
+  constructor(ends: SocketsAndHandler) {
     const { near, far } = ends;
     const failed = (error: unknown) => {
       this.failure ??= error;
@@ -63,8 +63,8 @@ export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }>
 
   /** Breaks the program's side at once, and closes the broker's in order. */
   cut(): void {
-    if (this.isLeaving) return;
-    this.isLeaving = true;
+    if (this.isBeingClosed) return;
+    this.isBeingClosed = true;
     this.toBroker.shut();
     this.mute();
     const { near, far } = this.ends;
@@ -77,35 +77,35 @@ export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }>
   }
 
   /** Breaks both sides at once, for a broker that has crashed. */
-  sever(): void {
+  destroyBothSides(): void {
     this.ends.far.destroy();
     this.cut();
   }
 
   /** Returns the label of a unit of the program, or undefined if it is no message. It is called when the unit's turn has come. */
-  protected abstract labelOf(unit: Unit): Label | undefined;
+  protected abstract labelOf(unit: Unit): BrokerMessageLabel | undefined;
 
   /** Notes a unit of the program as it is passed on, and returns the bytes that the broker gets. */
   protected abstract forward(unit: Unit): Buffer;
 
   /** Resolves once the broker has dealt with this unit, which was the last to be passed on. */
-  protected abstract barrierAfter(unit: Unit): Promise<void>;
+  protected abstract awaitBrokerHandled(unit: Unit): Promise<void>;
 
   /** Makes the broker finish what it has got, and take back what is unacknowledged. */
   protected abstract closeGracefully(): Promise<void>;
 
   protected takeFromProgram(unit: Unit): void {
     const send = async (deliversResponses: boolean) => {
-      if (this.isLeaving) return;
+      if (this.isBeingClosed) return;
       if (!deliversResponses) this.mute();
       const written = writeTo(this.ends.far, this.forward(unit));
-      await Promise.all([written, deliversResponses ? undefined : this.barrierAfter(unit)]);
+      await Promise.all([written, deliversResponses ? undefined : this.awaitBrokerHandled(unit)]);
     };
     this.toBroker.enqueue(unit.bytes.length, () => this.offer(this.labelOf(unit), send));
   }
 
   /** `awaitResponseMatching` sees the unit at once, even if a delivery before it is held. */
-  protected takeFromBroker(unit: Unit, label: Label | undefined): void {
+  protected takeFromBroker(unit: Unit, label: BrokerMessageLabel | undefined): void {
     for (const look of this.awaited) look(unit);
     this.toProgram.enqueue(unit.bytes.length, () => this.offer(label, () => this.writeToProgram(unit.bytes)));
   }
@@ -125,7 +125,7 @@ export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }>
   }
 
   /** Resolves when the broker sends such a unit, or closes the connection. */
-  protected async responseThat(isAwaited: (unit: Unit) => boolean): Promise<void> {
+  protected async awaitResponseMatching(isAwaited: (unit: Unit) => boolean): Promise<void> {
     let look: (unit: Unit) => void = () => {};
     const arrived = new Promise<void>((resolve) => {
       look = (unit) => (isAwaited(unit) ? resolve() : undefined);
@@ -135,8 +135,8 @@ export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }>
     this.awaited.delete(look);
   }
 
-  private offer(label: Label | undefined, send: BrokerMessage['send']): Promise<void> {
-    return label === undefined ? send(true) : this.ends.deal({ ...label, send, cut: () => this.cut() });
+  private offer(label: BrokerMessageLabel | undefined, send: BrokerMessage['send']): Promise<void> {
+    return label === undefined ? send(true) : this.ends.onBrokerMessage({ ...label, send, cut: () => this.cut() });
   }
 
   private mute(): void {

@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { isError } from '../../../conformance/io/realms.ts';
 import type { Broker, BrokerSetting } from './broker.ts';
-import type { Ends, RelayedConnection } from './relayed-connection.ts';
+import type { RelayedConnection, SocketsAndHandler } from './relayed-connection.ts';
 import { BrokerWorkspace } from './workspace.ts';
 
 /** Another process may take a free port before the server does. */
@@ -20,7 +20,7 @@ export abstract class BrokerServer<Wire extends AnyConnection> implements Broker
   abstract readonly timers: Broker['timers'];
   abstract readonly hasDeadLetterRoute: boolean;
   protected readonly setting: BrokerSetting;
-  protected readonly site: BrokerWorkspace;
+  protected readonly workspace: BrokerWorkspace;
   protected readonly wires = new Set<Wire>();
   /** The port of the latest start. */
   private port: Promise<number> | undefined;
@@ -28,11 +28,11 @@ export abstract class BrokerServer<Wire extends AnyConnection> implements Broker
 
   constructor(setting: BrokerSetting) {
     this.setting = setting;
-    this.site = new BrokerWorkspace(setting);
+    this.workspace = new BrokerWorkspace(setting);
   }
 
   get pids(): readonly number[] {
-    return this.site.pids;
+    return this.workspace.pids;
   }
 
   async start(): Promise<void> {
@@ -42,7 +42,7 @@ export abstract class BrokerServer<Wire extends AnyConnection> implements Broker
 
   async restart(): Promise<void> {
     const crashAndStart = async () => {
-      const killed = this.site.killAll();
+      const killed = this.workspace.killAll();
       this.severAll();
       await killed;
       return this.launchOnFreePort();
@@ -51,13 +51,13 @@ export abstract class BrokerServer<Wire extends AnyConnection> implements Broker
     await this.port;
   }
 
-  async pass(near: Socket, deal: Ends['deal']): Promise<void> {
+  async pass(near: Socket, deal: SocketsAndHandler['onBrokerMessage']): Promise<void> {
     near.on('error', () => {});
     const far = await this.connect().catch((error: unknown) => {
       near.destroy();
       throw error;
     });
-    const wire = this.newWire({ near, far, deal });
+    const wire = this.newWire({ near, far, onBrokerMessage: deal });
     this.wires.add(wire);
     await wire.closed;
     this.wires.delete(wire);
@@ -72,7 +72,7 @@ export abstract class BrokerServer<Wire extends AnyConnection> implements Broker
   async restore(): Promise<boolean> {
     if ((await this.wasEmptyWhenKept) !== true) return false;
     /** A connection that is being closed may still give messages back. */
-    await Promise.all([...this.wires].filter(({ isLeaving }) => isLeaving).map(({ closed }) => closed));
+    await Promise.all([...this.wires].filter(({ isBeingClosed: isLeaving }) => isLeaving).map(({ closed }) => closed));
     const areWiresIdle = () => [...this.wires].every(({ isIdle }) => isIdle);
     return areWiresIdle() && (await this.removeMessages()) && areWiresIdle();
   }
@@ -89,13 +89,13 @@ export abstract class BrokerServer<Wire extends AnyConnection> implements Broker
 
   async close(): Promise<void> {
     this.severAll();
-    await this.site.close();
+    await this.workspace.close();
   }
 
   /** Starts the server with the data in its workspace, and resolves when it takes connections at this port. */
   protected abstract launch(port: number): Promise<void>;
 
-  protected abstract newWire(ends: Ends): Wire;
+  protected abstract newWire(ends: SocketsAndHandler): Wire;
 
   /** Whether it is certain that the broker has no message. */
   protected abstract isEmpty(): Promise<boolean>;
@@ -120,17 +120,17 @@ export abstract class BrokerServer<Wire extends AnyConnection> implements Broker
   }
 
   private severAll(): void {
-    for (const wire of this.wires) wire.sever();
+    for (const wire of this.wires) wire.destroyBothSides();
   }
 
   private async launchOnFreePort(): Promise<number> {
     for (let starts = 1; ; starts++) {
       try {
-        const port = await this.site.freePort();
+        const port = await this.workspace.freePort();
         await this.launch(port);
         return port;
       } catch (error) {
-        await this.site.killAll();
+        await this.workspace.killAll();
         if (starts === MAX_STARTS || !PORT_TAKEN.test(String(error))) throw error;
       }
     }

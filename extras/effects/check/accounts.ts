@@ -14,20 +14,20 @@ import {
   type Event,
   requestsFor,
 } from '../../../conformance/harness/events/events.ts';
-import { hasStoredError, isOwnCall } from '../history/calls.ts';
+import { hasErrorStoredUnderKey, isCallByProgram } from '../history/calls.ts';
 import { countsOf, stateOf, withoutAllowedCopies } from '../history/counts.ts';
 import {
   type CountedOrder,
-  isOpen,
+  isOutcomeStillUnknown,
   operationsFor,
   type RecordsSnapshot,
   type RunHistory,
   recordIn,
   snapshotAt,
 } from '../history/history.ts';
-import { conflictOn } from './decisions.ts';
+import { acknowledgedCommitAndAbort } from './decisions.ts';
 import { type Expectation, type Expected, expectationOf } from './expectations.ts';
-import { bindingOperations } from './outcomes.ts';
+import { operationsAsPromised } from './outcomes.ts';
 import { whyExpectedText } from './promise-text.ts';
 
 export interface Account {
@@ -78,7 +78,7 @@ const isAbout = (effect: EffectSpec, order: CountedOrder, about: { effect: strin
 function isCallFor(effect: EffectSpec, order: CountedOrder, event: Event): boolean {
   if (event.type === 'note') return false;
   const call = event.type === 'late' ? event.call : event;
-  return isOwnCall(call) && isAbout(effect, order, call);
+  return isCallByProgram(call) && isAbout(effect, order, call);
 }
 
 /**
@@ -99,17 +99,18 @@ export function changesAt(
 }
 
 /** A partial capture leaves a remainder of a hold (`isRest`), which the account's `changes` omit. This returns the last change of each remainder. */
-export function restsOf({ effect, order }: Account, { events }: RunHistory): readonly EffectChange[] {
+export function holdRemaindersOf({ effect, order }: Account, { events }: RunHistory): readonly EffectChange[] {
   const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
   const lastChanges = new Map(changes.map((change) => [change.id, change]));
   return [...lastChanges.values()].filter(({ isRest }) => isRest);
 }
 
 function expectationFor(order: CountedOrder, effect: EffectSpec, spec: Spec, history: RunHistory): Expectation {
-  const operations = bindingOperations(order, spec, history);
+  const operations = operationsAsPromised(order, spec, history);
   /** A commit and an abort that both succeeded promise nothing, and EFFECT-EXCLUSIVE reports them. */
   const nameOfHold = formOf(spec) === 'resource' ? operations[0]?.name : effect.name;
-  if (nameOfHold !== undefined && conflictOn(nameOfHold, order, spec, history) !== undefined) return { state: 'open' };
+  if (nameOfHold !== undefined && acknowledgedCommitAndAbort(nameOfHold, order, spec, history) !== undefined)
+    return { state: 'open' };
   const start = snapshotAt('start', history);
   const initial = start === undefined ? 'gone' : stateOf(changesAt(start, order, effect, history));
   return expectationOf(effect.name, initial, operations, spec);
@@ -168,7 +169,8 @@ function expectedByList(
   const resource = formOf(spec) === 'resource' ? operations[0]?.name : undefined;
   const listed = recordIn(snapshotAt('end', history), resource ?? '', order);
   const isWorkOver = history.hasRecovered || operations.some(({ isPending }) => isPending);
-  if (listed === undefined || !isWorkOver || !operations.some(isOpen) || hasStoredError(calls)) return undefined;
+  if (listed === undefined || !isWorkOver || !operations.some(isOutcomeStillUnknown) || hasErrorStoredUnderKey(calls))
+    return undefined;
   const programLists = `${history.hasRecovered ? 'after "recover"' : 'in the end'} the program lists`;
   const { held, stands } = countsOf(listed.changes);
   if (stands > 0) return { expected: 'stands', promise: `${programLists} ${resource} as done` };

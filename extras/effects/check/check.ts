@@ -6,10 +6,10 @@
 
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { hasStoredError } from '../history/calls.ts';
+import { hasErrorStoredUnderKey } from '../history/calls.ts';
 import { type CountedOrder, operationsFor, type RunHistory } from '../history/history.ts';
 import { type Account, accountsOf } from './accounts.ts';
-import { doubtByOtherCustomer } from './other-customer.ts';
+import { excuseByOtherCustomer } from './other-customer.ts';
 import type { RuleInput, RuleViolation } from './rule.ts';
 import { caseId, RULE, RULES, type RuleId } from './rules/index.ts';
 import { warningsOf } from './warnings.ts';
@@ -45,15 +45,15 @@ export function check(spec: Spec, history: RunHistory): Verdict {
 }
 
 /** Whether the violation says that a response is untrue. A write after that response can still mend it. */
-export const mayResolveLater = ({ rule }: Violation): boolean => RULE[rule].mayResolveLater === true;
+export const isAboutUntrueResponse = ({ rule }: Violation): boolean => RULE[rule].mayResolveLater === true;
 
 /** Whether work that is still under way could look like this violation. */
-export const isUnfinished = (violation: Violation): boolean =>
-  mayResolveLater(violation) || ['EFFECT-BOOKS', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'].includes(violation.rule);
+export const mayBeWorkInProgress = (violation: Violation): boolean =>
+  isAboutUntrueResponse(violation) || ['EFFECT-BOOKS', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'].includes(violation.rule);
 
 /** Whether later work of the program could still repair this violation. */
 export const mayBeRepairedLater = (violation: Violation): boolean =>
-  isUnfinished(violation) || violation.rule === 'EFFECT-INVARIANT';
+  mayBeWorkInProgress(violation) || violation.rule === 'EFFECT-INVARIANT';
 
 /**
  * `lostCases` are the ids of cases that had already failed beyond repair during the run, so the run did not wait for all the program's work. This drops the
@@ -112,7 +112,7 @@ function failingUnitOf({ account, order }: Violation, spec: Spec): Account | Cou
 }
 
 function doubtAbout(violation: Violation, input: RuleInput): string | undefined {
-  const byOtherCustomer = violation.rule === 'SAGA-DOUBLE' ? undefined : doubtByOtherCustomer(violation, input);
+  const byOtherCustomer = violation.rule === 'SAGA-DOUBLE' ? undefined : excuseByOtherCustomer(violation, input);
   return byOtherCustomer ?? violation.doubt;
 }
 
@@ -124,7 +124,7 @@ function withoutExcused(all: readonly Violation[], input: RuleInput) {
   const isAfterUnsafeRepeat = ({ order }: Violation) =>
     order !== undefined && operationsFor(order, history).some(({ isRepeatedUnsafely }) => isRepeatedUnsafely);
   // A provider that has stored a 500 under the idempotency key repeats it for every retry, so no program can learn the outcome.
-  const isUnknowable = ({ rule }: Violation) => rule === 'EFFECT-ENDS' && hasStoredError(history.events);
+  const isUnknowable = ({ rule }: Violation) => rule === 'EFFECT-ENDS' && hasErrorStoredUnderKey(history.events);
   const excuses = all.flatMap(({ rule, name, text }, index): readonly Remark[] => {
     if (doubts[index] === undefined) return [];
     return [

@@ -4,7 +4,7 @@
  */
 import { type EffectSpec, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { countsOf, stateOf } from '../history/counts.ts';
-import { countedEffectsOf } from '../history/writers.ts';
+import { checkedEffectsOf } from '../history/writers.ts';
 import type { Account } from './accounts.ts';
 import type { RuleViolation } from './rule.ts';
 
@@ -13,7 +13,7 @@ export const namesOf = (items: readonly { readonly name: string }[]): readonly s
 
 /** Returns the counted effects that are not `optional`: a success must make them, and a failure must not leave them. */
 export const requiredEffectsOf = (spec: Spec): readonly EffectSpec[] =>
-  countedEffectsOf(spec).filter(({ optional }) => optional !== true);
+  checkedEffectsOf(spec).filter(({ optional }) => optional !== true);
 
 /** Whether the effect is counted in a server's own book or list. If it is missing there, the server has lost a write that it acknowledged. */
 export const isRecordOfServer = ({ at }: EffectSpec, spec: Spec): boolean =>
@@ -47,5 +47,5 @@ export function doubledText({ effect, changes }: Pick<Account, 'effect' | 'chang
 export const missingText = ({ effect, changes, promise }: Account): string =>
   `${effect.name} ${countsOf(changes).held > 0 ? 'is only held' : 'is missing'} although ${promise}`;
 
-export const leftText = ({ effect, changes, promise }: Account): string =>
+export const leftOverText = ({ effect, changes, promise }: Account): string =>
   `${effect.name} is left ${countsOf(changes).stands > 0 ? 'standing' : 'held'} although ${promise}`;

@@ -39,7 +39,7 @@ export interface DecisionPair {
 }
 
 /** Returns how a hold of this effect is decided. The result is undefined unless the file has such a hold, and requests for both decisions. */
-export const decisionsOn = (effect: string, spec: Spec): Decisions | undefined =>
+export const commitAndAbortMatchersOf = (effect: string, spec: Spec): Decisions | undefined =>
   decisionsOfResource(effect, spec) ?? decisionsOfActions(effect, spec);
 
 /** An abort with `"event": true` is no decision. It only reports a failed attempt, which a successful one may follow. */
@@ -88,13 +88,13 @@ function decisionsOfActions(effect: string, spec: Spec): Decisions | undefined {
 }
 
 /** Returns the commit and the abort that were both acknowledged for this order, unless both responses can be true. EFFECT-EXCLUSIVE reports such a pair. */
-export function conflictOn(
+export function acknowledgedCommitAndAbort(
   effect: string,
   order: CountedOrder,
   spec: Spec,
   history: RunHistory,
 ): DecisionPair | undefined {
-  const decisions = decisionsOn(effect, spec);
+  const decisions = commitAndAbortMatchersOf(effect, spec);
   if (decisions === undefined) return undefined;
   const successes = operationsFor(order, history).filter((each) => hasSucceeded(each) && !each.isUnpaid);
   const [commit, abort] = [successes.find(decisions.isCommit), successes.find(decisions.isAbort)];

@@ -6,7 +6,7 @@
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
 import { PROVIDER_FAULTS } from '../../../conformance/harness/search/faults.ts';
-import { isInternal } from '../history/calls.ts';
+import { isToStoreOrOwnService } from '../history/calls.ts';
 import type { RunHistory } from '../history/history.ts';
 
 /** `PROVIDER_FAULTS` are the faults that only some providers have. They count as the provider's decision too. */
@@ -29,10 +29,12 @@ export function hasProviderDeclined(order: string | null, { services }: Spec, hi
   const hasExpired = history.events.some((event) => event.type === 'note' && event.isExpiry === true);
   return (
     hasExpired ||
-    callsFor(order, history).some((call) => !isInternal(call) && (isDeclined(call) || isRefusedUpstream(call)))
+    callsFor(order, history).some(
+      (call) => !isToStoreOrOwnService(call) && (isDeclined(call) || isRefusedUpstream(call)),
+    )
   );
 }
 
 /** Whether the order has a payment page, on which the customer may pay late or never. */
-export const isLeftToCustomer = (order: string | null, history: RunHistory): boolean =>
+export const hasPaymentPage = (order: string | null, history: RunHistory): boolean =>
   callsFor(order, history).some(({ isPage }) => isPage === true);

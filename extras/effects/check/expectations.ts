@@ -13,7 +13,7 @@
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { EffectState } from '../../../conformance/harness/events/events.ts';
-import { type ClientOperation, hasSucceeded, isOpen, precedes, wasRefused } from '../history/history.ts';
+import { type ClientOperation, hasSucceeded, isOutcomeStillUnknown, precedes, wasRefused } from '../history/history.ts';
 
 /**
  * Either one state (`held`, `stands` for applied, `gone` for reverted), or:
@@ -33,7 +33,7 @@ export interface Expectation {
 const NO_PROMISE: Expectation = { state: 'open' };
 
 /** An action that claims nothing may do anything to an effect, unless it `leaves` that effect. */
-export function mayDoAnythingTo(effect: string, action: string, spec: Spec): boolean {
+export function hasUndeclaredEffectOn(effect: string, action: string, spec: Spec): boolean {
   const { claims, leaves = [] } = spec.actions.find(({ name }) => name === action) ?? {};
   return claims?.size === 0 && !leaves.includes(effect);
 }
@@ -71,7 +71,7 @@ export function expectationOf(
   const mayBeLast = (operation: ClientOperation) => !overriding.some((each) => precedes(operation, each));
   const isRuledOut = (operation: ClientOperation) =>
     overriding.some((each) => rulesOut(each, operation, claimOf(each)));
-  const unclear = relevant.filter((operation) => isOpen(operation) && !isRuledOut(operation));
+  const unclear = relevant.filter((operation) => isOutcomeStillUnknown(operation) && !isRuledOut(operation));
 
   const possibleStates = new Set([...successes.filter(mayBeLast), ...unclear].map(claimOf));
   if (overriding.length === 0) possibleStates.add(initial);
@@ -128,6 +128,6 @@ function isUnpredictable(effect: string, operations: readonly ClientOperation[],
     if (wasRefused(operation)) return false;
     /** An undo with an amount may be a partial refund or the last one. EFFECT-AMOUNT checks it. */
     const isUndoOfAmount = operation.claims[effect] === 'gone' && amountOf(operation, spec) !== undefined;
-    return isUndoOfAmount || (mayDoAnythingTo(effect, operation.name, spec) && !isOverridden(operation));
+    return isUndoOfAmount || (hasUndeclaredEffectOn(effect, operation.name, spec) && !isOverridden(operation));
   });
 }

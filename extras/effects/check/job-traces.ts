@@ -11,7 +11,7 @@ import { type ClientOperation, type RecordReading, type RunHistory, snapshotAt }
 import { hasWritten } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
-import { hasVanished } from './vanished-jobs.ts';
+import { jobLeftNoRecord } from './vanished-jobs.ts';
 
 export const HOW_TO_DECLARE_FAILED_JOBS =
   'If the program records failed jobs, let a book read that record, and list the failed state under "gone", as in "state": "/state", "stands": ["done"], "gone": ["failed"]';
@@ -37,7 +37,7 @@ export function isFailureRecorded(
   );
   if (isBookedAsDone) return false;
   if (isBookedAsFailed(operation, history)) return true;
-  if (hasVanished(operation, spec, history)) return false;
+  if (jobLeftNoRecord(operation, spec, history)) return false;
   const tablesOfBooks = wordsOfQuery(spec.books.map((book) => routeOf(book, 'list')?.sql).join(' '));
   return callsIn(history.events).some(
     (call) => timeOf(call) > timeOf(error) && touchesOneOf(tablesOfBooks, call) && hasWritten(call, history.events),
@@ -45,7 +45,7 @@ export function isFailureRecorded(
 }
 
 /** Names the places that may keep a job, for a warning: the servers that the harness starts (`installed`), and those at the ports under `allow`. */
-export function storesOf({ installed, allow = [] }: Spec): readonly string[] {
+export function placesThatMayKeepJobs({ installed, allow = [] }: Spec): readonly string[] {
   const servers = [...installed.map(({ name }) => name), ...allow.map((port) => `the server at ${port}`)];
   return servers.length > 0 ? servers : ['the data folder'];
 }

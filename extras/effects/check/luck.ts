@@ -21,7 +21,7 @@ import { type Remark, remark } from '../../../properties/results/remarks/index.t
 import { operationsFor, type RunHistory } from '../history/history.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import type { Account } from './accounts.ts';
-import { type Observed, violatedBySaga } from './monitors.ts';
+import { type SagaStepObservation, sagaPropertiesViolatedBy } from './monitors.ts';
 
 const WARNINGS = {
   'SAGA-DOUBLE': { name: 'undone-double', text: 'took effect a second time, although only one is left in the end' },
@@ -40,7 +40,7 @@ const COMMIT = 'commit';
 const sendingTimeOf = (event: Event): number => (event.type === 'call' ? sentAt(event) : timeOf(event));
 
 /** Returns the warnings for one account at a provider. `warnings.ts` calls it. */
-export function luckWarningsFor(account: Account, spec: Spec, history: RunHistory): readonly Remark[] {
+export function nearMissWarningsFor(account: Account, spec: Spec, history: RunHistory): readonly Remark[] {
   const { effect, events } = account;
   if (effect.atLeastOnce === true) return [];
   const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
@@ -52,7 +52,7 @@ export function luckWarningsFor(account: Account, spec: Spec, history: RunHistor
    */
   const asSent = withWebhooks.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b));
   const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec, history)];
-  const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
+  const violated = sagaPropertiesViolatedBy(PROPERTIES, [BEGIN, COMMIT], observations);
 
   /** A fallback to another route rightly has another key. */
   const beginningCalls = callsIn(events).filter(({ verb }) => isCreating(verb));
@@ -70,7 +70,7 @@ function isWebhookAbout({ effect, order }: Account, event: Event): boolean {
 }
 
 /** Returns the end of the saga, if the program has reported an outcome. A program that has given its job up, or has merely ended, has reported none. */
-function reportedEndOf({ expected, order }: Account, spec: Spec, history: RunHistory): readonly Observed[] {
+function reportedEndOf({ expected, order }: Account, spec: Spec, history: RunHistory): readonly SagaStepObservation[] {
   const hasMerelyEnded =
     expected === 'settled' && operationsFor(order, history).some(({ outcome }) => outcome === 'ended');
   const mayHaveGivenUp = expected === 'settled' && (hasWorker(spec) || spec.server !== undefined);
@@ -78,14 +78,14 @@ function reportedEndOf({ expected, order }: Account, spec: Spec, history: RunHis
   return [[{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }]];
 }
 
-function observationsOf(events: readonly Event[], takesKeys: boolean): readonly Observed[] {
+function observationsOf(events: readonly Event[], takesKeys: boolean): readonly SagaStepObservation[] {
   const knownIds = new Set<string>();
   /** This set has the step and key of each call that has succeeded so far. */
   const succeeded = new Set<string>();
   const keyOf = keysOfTries();
-  return events.flatMap((event, index): readonly Observed[] => {
+  return events.flatMap((event, index): readonly SagaStepObservation[] => {
     /** Each new resource at the provider means that the first step has taken effect once more. */
-    const created: Observed[] = [];
+    const created: SagaStepObservation[] = [];
     for (const { id, to } of changesIn(event)) {
       if (to === 'gone' || knownIds.has(id)) continue;
       knownIds.add(id);
@@ -129,10 +129,10 @@ function keysOfTries(): (call: CallEvent, step: string, key: string) => string {
 }
 
 /** After a lookup or an undo that has succeeded, or a webhook that the program has acknowledged, the outcome of the step is no longer unknown. */
-const resolvedBy = ({ outcome }: CallEvent, step: string): readonly Observed[] =>
+const resolvedBy = ({ outcome }: CallEvent, step: string): readonly SagaStepObservation[] =>
   outcome === 'ok' ? [[{ type: 'step.resolved', status: 'committed' }, step]] : [];
 
-function responseTo({ outcome, fault, failure }: CallEvent, step: string): readonly Observed[] {
+function responseTo({ outcome, fault, failure }: CallEvent, step: string): readonly SagaStepObservation[] {
   /** Even if its body was cut off, the program has seen the status of the response. */
   const isSuccess = outcome === 'ok' || (fault === 'reply-cut' && failure === undefined);
   if (isSuccess) return [[{ type: 'step.answered', outcome: 'ok' }, step]];

@@ -17,7 +17,7 @@ import type { Account } from './accounts.ts';
 export type SagaRule = 'SAGA-DOUBLE' | 'SAGA-PHANTOM' | 'SAGA-SUCCESS' | 'SAGA-LEAK';
 
 /** An observation, and the step of the saga that it is about. */
-export type Observed = readonly [body: ObservationBody, step?: string];
+export type SagaStepObservation = readonly [body: ObservationBody, step?: string];
 
 /** These settings make the monitors use the reference reading of the rules, and treat the observations as a complete run. */
 const MONITOR_SETTINGS = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
@@ -25,14 +25,14 @@ const MONITOR_SETTINGS = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'),
 const BY_CHILD = /\.(committed|answered|resolved)$/;
 
 /** Returns those of the properties that a saga with these steps violates. */
-export function violatedBySaga(
+export function sagaPropertiesViolatedBy(
   properties: readonly PropertyId[],
   steps: readonly string[],
-  observations: readonly Observed[],
+  observations: readonly SagaStepObservation[],
 ): readonly PropertyId[] {
   const recorder = new Recorder(properties.map(property), MONITOR_SETTINGS);
-  const started: Observed = [{ type: 'saga.started', steps: steps.map((step) => ({ step })) }];
-  const ended: Observed = [{ type: 'saga.ended', quiet: true }];
+  const started: SagaStepObservation = [{ type: 'saga.started', steps: steps.map((step) => ({ step })) }];
+  const ended: SagaStepObservation = [{ type: 'saga.ended', quiet: true }];
   for (const [body, step] of [started, ...observations, ended]) {
     const role = BY_CHILD.test(body.type) ? 'child' : 'coordinator';
     recorder.record(0, role, { compositeId: 'run', ...(step === undefined ? {} : { childId: step }) }, body);
@@ -41,7 +41,7 @@ export function violatedBySaga(
 }
 
 const STEP = 'effect';
-const times = (count: number, body: ObservationBody): readonly Observed[] => Array(count).fill([body, STEP]);
+const times = (count: number, body: ObservationBody): readonly SagaStepObservation[] => Array(count).fill([body, STEP]);
 
 /** Whether the account violates the rule. What is left, a doubled undo, and undos of nothing are checked as separate sagas. */
 export function violatesSagaRule(
@@ -61,12 +61,12 @@ export function violatesSagaRule(
   const secondUndo = undoneAgain === 0 ? [] : [...times(1, committed), ...times(2, reverted)];
   const undosOfNothing = times(phantoms, reverted);
   return [whatIsLeft, secondUndo, undosOfNothing].some(
-    (saga) => saga.length > 0 && violatedBySaga([rule], [STEP], saga).length > 0,
+    (saga) => saga.length > 0 && sagaPropertiesViolatedBy([rule], [STEP], saga).length > 0,
   );
 }
 
 /** Returns the outcome that the saga reports. It reports none if nothing was promised, or if a hold may rightly be left. */
-function reportedEndOf(expected: Account['expected'], isApplied: boolean): readonly Observed[] {
+function reportedEndOf(expected: Account['expected'], isApplied: boolean): readonly SagaStepObservation[] {
   if (expected === 'open' || (expected === 'uncommitted' && !isApplied)) return [];
   const isSuccess = expected === 'stands' || expected === 'held' || (expected === 'settled' && isApplied);
   return [[{ type: 'saga.closed', state: isSuccess ? 'success' : 'compensated' }]];

@@ -10,7 +10,7 @@ import type { Action, Spec } from '../../../conformance/harness/effects-file/spe
 import { keptNamesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
 import { type ClientOperation, precedes, type RunHistory, wasRefused } from '../history/history.ts';
-import { mayDoAnythingTo } from './expectations.ts';
+import { hasUndeclaredEffectOn } from './expectations.ts';
 import type { RuleInput, RuleViolation } from './rule.ts';
 
 const actionOf = ({ name }: ClientOperation, { actions }: Spec): Action | undefined =>
@@ -31,14 +31,14 @@ function namesCustomer({ routes }: Action, spec: Spec): boolean {
 }
 
 /** Returns why an action of another customer may rightly have changed the effect of the violation's order, or undefined if none may. */
-export function doubtByOtherCustomer({ order, name }: RuleViolation, input: RuleInput): string | undefined {
+export function excuseByOtherCustomer({ order, name }: RuleViolation, input: RuleInput): string | undefined {
   if (order === undefined || name === null) return undefined;
   const { spec, history, accounts } = input;
   const actionsOfOthers = history.operations
     .filter((each) => each.meetsOtherAction && each.order !== order.name && !wasRefused(each))
     .flatMap((each) => actionOf(each, spec) ?? []);
   const touching = actionsOfOthers.filter(
-    (action) => action.claims.has(name) || mayDoAnythingTo(name, action.name, spec),
+    (action) => action.claims.has(name) || hasUndeclaredEffectOn(name, action.name, spec),
   );
   const forAll = touching.find((action) => !namesCustomer(action, spec));
   if (forAll !== undefined)
@@ -62,7 +62,7 @@ function keeps(later: ClientOperation, success: ClientOperation, spec: Spec): bo
 }
 
 /** Returns the tested action if it came between two customers' successes, and the file does not say whether it gives back what the first got. */
-export function doubtfulActionBetween(
+export function actionThatMayGiveBack(
   success: ClientOperation,
   other: ClientOperation,
   spec: Spec,

@@ -11,9 +11,9 @@ import {
   operationsFor,
   type RunHistory,
 } from '../history/history.ts';
-import { excuseFor, isPromisedJob } from './queued-jobs.ts';
+import { excuseForUndoneJob, isPromisedJob } from './queued-jobs.ts';
 
-export function bindingOperations(order: CountedOrder, spec: Spec, history: RunHistory): readonly ClientOperation[] {
+export function operationsAsPromised(order: CountedOrder, spec: Spec, history: RunHistory): readonly ClientOperation[] {
   const operations = operationsFor(order, history);
   return operations
     .filter((operation) => !isOutdatedEvent(operation, operations, spec))
@@ -25,7 +25,7 @@ function withBindingOutcome(operation: ClientOperation, spec: Spec, history: Run
   const promisesEffect = hasSucceeded(operation) || isPromisedJob(operation, spec, history);
   if (!promisesEffect) return operation;
   /** A job that was declined or given up need not make its effect. `ended` demands only that it leaves no hold. */
-  const isExcused = excuseFor(operation, spec, history) !== undefined;
+  const isExcused = excuseForUndoneJob(operation, spec, history) !== undefined;
   return { ...operation, outcome: isExcused ? 'ended' : 'ok' };
 }
 

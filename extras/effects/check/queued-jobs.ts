@@ -12,7 +12,7 @@ import { actionsBefore } from '../../../conformance/harness/effects-file/flows.t
 import { hasWorker, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, isFault, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
-import { isInternal, isOwnCall } from '../history/calls.ts';
+import { isCallByProgram, isToStoreOrOwnService } from '../history/calls.ts';
 import {
   type ClientOperation,
   inOrderOfBeginning,
@@ -21,20 +21,20 @@ import {
   wasRefused,
 } from '../history/history.ts';
 import { endOf, isDelay, timeOf } from '../history/time.ts';
-import { hasProviderDeclined, isDeclined, isLeftToCustomer } from './declines.ts';
+import { hasPaymentPage, hasProviderDeclined, isDeclined } from './declines.ts';
 import { isBookedAsFailed, isFailureRecorded, mayRetryAfterHorizon } from './job-traces.ts';
-import { hasVanished } from './vanished-jobs.ts';
+import { jobLeftNoRecord } from './vanished-jobs.ts';
 
 const ACCEPTED = 202;
 
 export const isPromisedJob = (operation: ClientOperation, spec: Spec, history: RunHistory): boolean =>
-  demandOnPending(operation, spec, history) === 'its effects';
+  demandOnPendingOperation(operation, spec, history) === 'its effects';
 
 /**
  * Returns what the checker can demand of an operation that is still `pending`. A kill, or a fault at a statement, is no reason to lose a job. The result `'a
  * trace that cannot be read'` means that the job may have been given up, with a record that the harness cannot see.
  */
-export function demandOnPending(
+export function demandOnPendingOperation(
   operation: ClientOperation,
   spec: Spec,
   history: RunHistory,
@@ -48,7 +48,7 @@ export function demandOnPending(
   const triesOfLast = errors.filter(({ place }) => place === errors.at(-1)?.place);
   const mayHaveGivenUp = history.hasClockJumped || errors.length > 0;
   /** Without a fault, a program has no reason to give a job up. */
-  const mayBeKept = !history.isFaultless && !hasVanished(operation, spec, history);
+  const mayBeKept = !history.isFaultless && !jobLeftNoRecord(operation, spec, history);
   const mayBeDoneLater = mayBeKept || mayRetryAfterHorizon(triesOfLast, spec, history);
   return mayHaveGivenUp && mayBeDoneLater ? 'a trace that cannot be read' : 'its effects';
 }
@@ -57,14 +57,16 @@ const isFailedCallOfService = ({ sort, outcome }: CallEvent): boolean => sort ==
 
 /** Whether a call to a provider or to another service has failed, and its caller was alive to see that. */
 function isErrorSeenByProgram(call: CallEvent): boolean {
-  if (isInternal(call)) return call.outcome !== 'ok' && (call.sort === 'call' || call.sort === 'read');
-  return isOwnCall(call) && call.fault !== null && !faultNamed(call.fault).kills && isUnclear(call);
+  if (isToStoreOrOwnService(call)) return call.outcome !== 'ok' && (call.sort === 'call' || call.sort === 'read');
+  return isCallByProgram(call) && call.fault !== null && !faultNamed(call.fault).kills && isUnclear(call);
 }
 
 /** Whether nothing but the worker can have stopped the job: no time has passed, no provider has failed the server, and no saga was aborted. */
 function onlyWorkerCanHaveFailed(operation: ClientOperation, _spec: Spec, history: RunHistory): boolean {
   const calls = callsIn(history.events);
-  const hasFaultOutsideJob = calls.some((call) => call.fault !== null && !call.isOfWorker && !isInternal(call));
+  const hasFaultOutsideJob = calls.some(
+    (call) => call.fault !== null && !call.isOfWorker && !isToStoreOrOwnService(call),
+  );
   const hasSignOfAbort = calls.some(isFailedCallOfService) || isBookedAsFailed(operation, history);
   const mayHaveAbortedSaga = history.events.some(isFault) && hasSignOfAbort;
   return !history.hasClockJumped && !hasFaultOutsideJob && !mayHaveAbortedSaga;
@@ -80,7 +82,7 @@ function mayHaveEndedRightly(operation: ClientOperation, spec: Spec, history: Ru
     isClientLate ||
     isRefusedByService ||
     hasProviderDeclined(operation.order, spec, history) ||
-    isLeftToCustomer(operation.order, history) ||
+    hasPaymentPage(operation.order, history) ||
     isBookedAsFailed(operation, history)
   );
 }
@@ -98,7 +100,7 @@ function mayCompete(other: ClientOperation, pending: ClientOperation, spec: Spec
 }
 
 /** Returns why the job of a successful operation may have ended without its effect, or undefined if it must have the effect. */
-export function excuseFor(
+export function excuseForUndoneJob(
   operation: ClientOperation,
   spec: Spec,
   history: RunHistory,
@@ -115,7 +117,7 @@ export function excuseFor(
   /** After `pending`, a program that records the failure may also give up at once. */
   const mayGiveUp = wasRetriedInOutage || operation.wasPending === true;
   if (mayGiveUp && isFailureRecorded(call, operation, spec, history)) return 'given up';
-  const mayBeKept = !hasVanished(operation, spec, history) || mayRetryAfterHorizon(tries, spec, history);
+  const mayBeKept = !jobLeftNoRecord(operation, spec, history) || mayRetryAfterHorizon(tries, spec, history);
   return wasRetriedInOutage && mayBeKept ? 'given up' : undefined;
 }
 
@@ -142,7 +144,7 @@ const latestOperationIn = ({ operations }: RunHistory): ClientOperation | undefi
   inOrderOfBeginning(operations).at(-1);
 
 /** Whether the server has said that the operation which began last only queues a job. */
-export function isQueued(history: RunHistory): boolean {
+export function latestOperationOnlyQueues(history: RunHistory): boolean {
   const latest = latestOperationIn(history);
   return latest !== undefined && saysOnlyAccepted(latest, history);
 }
@@ -176,7 +178,7 @@ function providerWritesOfJob(operation: ClientOperation, spec: Spec, history: Ru
       ? timeOf(call) > workerCountsFrom
       : call.phase === 'background' && timeOf(call) > respondedAt;
   return callsIn(history.events).filter((call) => {
-    const isWrite = isOwnCall(call) && call.verb !== null && !isRead(call.verb);
+    const isWrite = isCallByProgram(call) && call.verb !== null && !isRead(call.verb);
     const isOfOrder = operation.order === null || call.subject === operation.order;
     return isWrite && isOfOrder && isOfJob(call);
   });

@@ -16,7 +16,7 @@ import {
   isUnclear,
   type PlainWrite,
 } from '../../../conformance/harness/events/events.ts';
-import { isOwnCall } from '../history/calls.ts';
+import { isCallByProgram } from '../history/calls.ts';
 import { type ClientOperation, type RunHistory, requestsOf } from '../history/history.ts';
 import { hasFoundNothing, hasWritten } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
@@ -30,7 +30,7 @@ interface JobStatus {
 /** Whether the call is the job's, and not the request's. */
 type IsOfJob = (call: CallEvent) => boolean;
 
-export function hasVanished(operation: ClientOperation, spec: Spec, history: RunHistory): boolean {
+export function jobLeftNoRecord(operation: ClientOperation, spec: Spec, history: RunHistory): boolean {
   const [request] = requestsOf(operation, history);
   const calls = callsIn(history.events).filter((call) => request === undefined || timeOf(call) >= timeOf(request));
   /** A statement does not say for which order it is. */
@@ -39,7 +39,7 @@ export function hasVanished(operation: ClientOperation, spec: Spec, history: Run
     calls.some(({ from, subject }) => from === CLIENT && subject !== operation.order);
   if (hasOtherOrder || (spec.allow ?? []).length > 0) return false;
 
-  const own = calls.filter(isOwnCall);
+  const own = calls.filter(isCallByProgram);
   const firstError = own.find((call) => call.fault !== null && isUnclear(call));
   const followsError = (call: CallEvent) => firstError !== undefined && timeOf(call) > timeOf(firstError);
   const isOfJob: IsOfJob = (call) => call.isOfWorker === true || followsError(call);

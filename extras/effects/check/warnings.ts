@@ -10,23 +10,23 @@
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { requestsFor } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { hasStoredError } from '../history/calls.ts';
+import { hasErrorStoredUnderKey } from '../history/calls.ts';
 import { stateOf } from '../history/counts.ts';
 import {
   type ClientOperation,
   type CountedOrder,
-  isOpen,
+  isOutcomeStillUnknown,
   operationsFor,
   type RunHistory,
   wasRefused,
 } from '../history/history.ts';
 import type { Account } from './accounts.ts';
-import { isBookedAsFailed, storesOf } from './job-traces.ts';
-import { luckWarningsFor } from './luck.ts';
-import { demandOnPending, excuseFor } from './queued-jobs.ts';
+import { isBookedAsFailed, placesThatMayKeepJobs } from './job-traces.ts';
+import { nearMissWarningsFor } from './luck.ts';
+import { demandOnPendingOperation, excuseForUndoneJob } from './queued-jobs.ts';
 import type { RuleInput } from './rule.ts';
 import { uncomparedEffectsOf } from './rules/all-or-none.ts';
-import { hasVanished } from './vanished-jobs.ts';
+import { jobLeftNoRecord } from './vanished-jobs.ts';
 
 const AMBIGUOUS =
   'two orders were open and a call to a provider named neither, so their effects there were not counted';
@@ -36,7 +36,7 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly Rem
   const askedForOnce = accounts.filter((account) => isAskedForOnce(account, history));
   const isEscalated = history.operations.some(({ outcome }) => outcome === 'escalated');
   return [
-    ...askedForOnce.flatMap((account) => luckWarningsFor(account, spec, history)),
+    ...askedForOnce.flatMap((account) => nearMissWarningsFor(account, spec, history)),
     ...uncomparedEffectsOf({ spec, history, accounts }).map((name) =>
       remark(
         'effects-not-compared',
@@ -62,17 +62,17 @@ function abandonedJob(operation: ClientOperation, { spec, history, accounts }: R
   if (wasRefused(operation)) return [];
   const job = operation.order === null ? 'the job' : `the job of ${operation.name}`;
   const details = { subject: operation.order === null ? undefined : operation.name, rules: ['EFFECT-ACK'] };
-  const isGivenUp = excuseFor(operation, spec, history) === 'given up';
+  const isGivenUp = excuseForUndoneJob(operation, spec, history) === 'given up';
   const isUndone = accounts.some(({ order, effect, changes }) => {
     const claim =
       operation.order === null || order.name === operation.order ? operation.claims[effect.name] : undefined;
     return claim !== undefined && claim !== 'held' && effect.optional !== true && stateOf(changes) !== claim;
   });
-  const isExcused = isGivenUp || demandOnPending(operation, spec, history) === 'a trace that cannot be read';
+  const isExcused = isGivenUp || demandOnPendingOperation(operation, spec, history) === 'a trace that cannot be read';
   if (!isUndone || !isExcused || isBookedAsFailed(operation, history)) return [];
-  const doubt = hasVanished(operation, spec, history)
+  const doubt = jobLeftNoRecord(operation, spec, history)
     ? 'A retry may come after the horizon'
-    : `The harness cannot read the dead letters of ${storesOf(spec).join(', ')}`;
+    : `The harness cannot read the dead letters of ${placesThatMayKeepJobs(spec).join(', ')}`;
   const warning = `${job} was accepted and not done, and no book shows it as failed. ${doubt}, so make sure that somebody learns of it`;
   return [remark('job-not-done', warning, details)];
 }
@@ -97,10 +97,10 @@ const MANY_TRIES = 3;
 
 /** Warns of operations whose outcome the client could not learn. */
 function unknownOutcomes(order: CountedOrder, { spec, history, accounts }: RuleInput): readonly Remark[] {
-  const open = operationsFor(order, history).filter(isOpen);
+  const open = operationsFor(order, history).filter(isOutcomeStillUnknown);
   const consequence = `so its client cannot learn the outcome${whatIsLeft(order, accounts)}`;
   const noOutcome = (subject: string, text: string): Remark =>
-    hasStoredError(history.events)
+    hasErrorStoredUnderKey(history.events)
       ? remark('stored-error', text)
       : remark('no-outcome', text, { subject, rules: ['EFFECT-ENDS'] });
   if (formOf(spec) === 'actions') {

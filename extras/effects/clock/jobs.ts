@@ -3,11 +3,11 @@
  * also notes whether a job ever does anything. If one never does, `lookups.miss` warns the user, since the test then says nothing about that job.
  */
 
-import type { EffectsFilePath, Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
+import type { EffectsFilePath, NameLookupLog } from '../../../conformance/harness/effects-file/lookups.ts';
 import { keptNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
-import { isChange } from '../history/news.ts';
+import { isStateChange } from '../history/progress.ts';
 import { changedFiles, fileStampsIn } from './turns.ts';
 
 export interface ScheduledJob {
@@ -18,7 +18,7 @@ export interface ScheduledJob {
 }
 
 /** Returns `recover`, and each command among the actions that promises no effect (`claims`) and uses no value of an order. */
-export function jobsOf(spec: Spec): readonly ScheduledJob[] {
+export function scheduledJobsOf(spec: Spec): readonly ScheduledJob[] {
   const perOrderPlaceholders = ['order', 'order.uuid', 'key', ...keptNamesOf(spec)];
   const actions = spec.actions.flatMap(({ name, place = [], claims, atMost, routes }) => {
     const command = routes[0]?.run;
@@ -32,26 +32,29 @@ export function jobsOf(spec: Spec): readonly ScheduledJob[] {
     : [...actions, { name: 'recover', place: ['recover'], command: spec.recover }];
 }
 
-export interface Watched {
+export interface JobWatchContext {
   readonly spec: Spec;
   readonly events: readonly Event[];
-  readonly lookups: Lookups;
+  readonly lookups: NameLookupLog;
   readonly deployment: { readonly dir: string };
 }
 
 /** Call this before a command starts, and call the returned function after it. That function says whether the command was a job that changed something. */
-export function watchJob({ spec, events, lookups, deployment: { dir } }: Watched, command: string): () => boolean {
-  const jobs = jobsOf(spec).filter((job) => job.command === command);
+export function watchWhetherJobActs(
+  { spec, events, lookups, deployment: { dir } }: JobWatchContext,
+  command: string,
+): () => boolean {
+  const jobs = scheduledJobsOf(spec).filter((job) => job.command === command);
   if (jobs.length === 0) return () => false;
   const [from, files] = [events.length, fileStampsIn(dir)];
   const remedy =
     spec.clock === undefined ? 'let more time pass by "clock": "2d"' : `"clock" must be longer than ${spec.clock}`;
   return () => {
-    const hasActed = events.slice(from).some(isChange) || changedFiles(files, fileStampsIn(dir)).length > 0;
+    const hasActed = events.slice(from).some(isStateChange) || changedFiles(files, fileStampsIn(dir)).length > 0;
     for (const { name, place } of jobs) {
       const text = `the job "${name}" never changed anything that the harness sees: if it waits for an age, ${remedy}`;
-      if (hasActed) lookups.find([...place, 'run']);
-      else lookups.miss([...place, 'run'], text, false);
+      if (hasActed) lookups.noteFound([...place, 'run']);
+      else lookups.noteMissed([...place, 'run'], text, false);
     }
     return hasActed;
   };

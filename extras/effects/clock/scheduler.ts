@@ -13,8 +13,8 @@ import type { Event } from '../../../conformance/harness/events/events.ts';
 import { preciseTime, yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { clockStep } from '../history/time.ts';
-import type { Pace } from './pace.ts';
 import { SleepLoops, type SleepLoopsContext } from './sleep-loops.ts';
+import type { TimeSource } from './time-source.ts';
 import { type WaitOptions, WaitProgress } from './wait-progress.ts';
 
 /** The scheduler needs these parts of the current run. */
@@ -53,17 +53,17 @@ interface Alarm {
   ring(): void;
 }
 
-export const RESTLESS = 'a process computes without a pause';
+export const NEVER_IDLE_REASON = 'a process computes without a pause';
 /** Most responses come sooner than this, and then no look at the processes is needed. */
 const GRACE_MS = 50;
 
 export class Scheduler implements Waiter {
   /** True if the latest step has gone past a timer. */
-  hasJustSkipped = false;
+  hasJustSkippedTimer = false;
   /** Shortens a step that would skip a sleep which the program may be counting. */
-  readonly loops: SleepLoops;
+  readonly sleepLoops: SleepLoops;
   private readonly run: SchedulerContext;
-  private readonly pace: Pace;
+  private readonly pace: TimeSource;
   private readonly holds: Waiter[] = [];
   private readonly pending = new Set<Pending>();
   private readonly progresses = new Set<WaitProgress>();
@@ -72,10 +72,10 @@ export class Scheduler implements Waiter {
   /** Ends the pause of a loop that has nothing to do. */
   private wakeLoop = () => {};
 
-  constructor(run: SchedulerContext, pace: Pace) {
+  constructor(run: SchedulerContext, pace: TimeSource) {
     this.run = run;
     this.pace = pace;
-    this.loops = new SleepLoops(run);
+    this.sleepLoops = new SleepLoops(run);
     run.signal.addEventListener('abort', () => {
       for (const each of this.pending) each.resume(false);
     });
@@ -86,9 +86,11 @@ export class Scheduler implements Waiter {
   }
 
   /** True if a long wait has seen no progress for a while. Whatever the program does then comes from one of its slow timers. */
-  get isLate(): boolean {
+  get isOnlySlowTimerActive(): boolean {
     const { settleMs } = this.run.spec.limits;
-    return [...this.progresses].some(({ wait, calmMs }) => wait.shown !== undefined && calmMs > settleMs);
+    return [...this.progresses].some(
+      ({ wait, msSinceProgress: calmMs }) => wait.shown !== undefined && calmMs > settleMs,
+    );
   }
 
   /** Waits on behalf of the client, outside all holds. */
@@ -97,7 +99,7 @@ export class Scheduler implements Waiter {
   }
 
   /** Opens a hold for this work. Time passes meanwhile only through the waiter that it is given, or in a newer hold. */
-  async holding<T>(work: (waiter: Waiter) => Promise<T> | T): Promise<T> {
+  async withClockHeld<T>(work: (waiter: Waiter) => Promise<T> | T): Promise<T> {
     const hold: Waiter = { advance: (wait) => this.waitIn(hold, wait, false) };
     this.holds.push(hold);
     try {
@@ -110,11 +112,11 @@ export class Scheduler implements Waiter {
 
   /** Waits in a new hold, while the harness keeps a call of the program paused. */
   hold(wait: WaitOptions): Promise<WaitProgress> {
-    return this.holding((waiter) => waiter.advance({ mayEndRestless: true, ...wait }));
+    return this.withClockHeld((waiter) => waiter.advance({ mayEndWhileBusy: true, ...wait }));
   }
 
   /** Waits for work of the program, such as a response. Under the clock, up to `mostMs` of its sleeps are skipped. */
-  awaiting<T>(work: Promise<T>, mostMs: number): Promise<T> {
+  awaitSkippingSleeps<T>(work: Promise<T>, mostMs: number): Promise<T> {
     if (!this.isVirtual) return work;
     const skipSleeps = () => void this.waitIn(undefined, { mostMs, until: work, shown: 'before news' }, true);
     const grace = setTimeout(skipSleeps, GRACE_MS).unref();
@@ -191,7 +193,7 @@ export class Scheduler implements Waiter {
   private restTimeoutOf(waits: readonly Pending[]): number {
     const { runMs } = this.run.spec.limits;
     const active = waits.filter(({ isPassive }) => !isPassive);
-    return Math.min(...active.map(({ progress }) => (progress.wait.mayEndRestless ? runMs / 2 : runMs)));
+    return Math.min(...active.map(({ progress }) => (progress.wait.mayEndWhileBusy ? runMs / 2 : runMs)));
   }
 
   /** Waits until the program is at rest. Returns false if it is still at work when the waits have changed, or at `giveUpAt`. */
@@ -205,11 +207,11 @@ export class Scheduler implements Waiter {
   }
 
   private stopWaitingForRest(waits: readonly Pending[]): void {
-    const mayEnd = waits.filter(({ progress }) => progress.wait.mayEndRestless === true);
+    const mayEnd = waits.filter(({ progress }) => progress.wait.mayEndWhileBusy === true);
     for (const each of mayEnd) each.resume(false);
     if (mayEnd.length > 0) return;
     this.run.deployment.processor.isAlwaysBusy = true;
-    if (this.isVirtual) this.run.halt(new CouldNotRun('target', `no time can pass, since ${RESTLESS}`));
+    if (this.isVirtual) this.run.halt(new CouldNotRun('target', `no time can pass, since ${NEVER_IDLE_REASON}`));
   }
 
   /** The program is at rest. Either some waits have something to do now, or all of them need a step. */
@@ -246,8 +248,8 @@ export class Scheduler implements Waiter {
       pace.longestStepMs,
     ];
     const wantedMs = Math.min(Math.max(leastMs, pace.nextTimerMs), ...limits);
-    const ms = Math.ceil(Math.max(1, this.loops.step(wantedMs, pace.timers)));
-    this.hasJustSkipped = WaitProgress.isSkipping(ms, pace.nextTimerMs);
+    const ms = Math.ceil(Math.max(1, this.sleepLoops.step(wantedMs, pace.timers)));
+    this.hasJustSkippedTimer = WaitProgress.isSkipping(ms, pace.nextTimerMs);
     if (this.isVirtual && waits.some(({ progress }) => progress.wait.shown !== undefined)) run.record(clockStep(ms));
     for (const each of waits) {
       each.progress.pass(ms);

@@ -10,13 +10,13 @@
 
 import type { ThreadTimer } from '../../../conformance/harness/clock/followers.ts';
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
+import { type ClockStepSize, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
 export interface SleepLoopsContext {
   readonly spec: Spec;
   /** The size of the clock's steps. The search takes `coarse` ones, and confirms a failure in `exact` ones. */
-  readonly grain: Grain;
+  readonly grain: ClockStepSize;
   /** `firstTriedAt` is infinite until the run begins to offer faults. */
   readonly faults: { readonly injectedCount: number; readonly firstTriedAt: number };
   /** What the run without faults has found. It is undefined during that run itself. */
@@ -58,7 +58,9 @@ class IdleSleeps {
 
   get lengthsMs(): number[] {
     const distinct: number[] = [];
-    for (const ms of this.threadsWithTimerAtEnd.flatMap((tid) => withoutOneTimeSleeps(this.skippedByThread.get(tid) ?? [])))
+    for (const ms of this.threadsWithTimerAtEnd.flatMap((tid) =>
+      withoutOneTimeSleeps(this.skippedByThread.get(tid) ?? []),
+    ))
       if (!distinct.some((known) => areAlike(ms, known))) distinct.push(Math.round(ms));
     return distinct;
   }

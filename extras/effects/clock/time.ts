@@ -8,37 +8,37 @@
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { type Grain, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
+import { type ClockStepSize, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import {
   longestDowntimeOf,
   longestMessageDelayOf,
   retryWindowOf,
 } from '../../../conformance/harness/effects-file/lifetimes.ts';
-import { allowed, type EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, faultsNotExcluded } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLOCK, changesIn, type NoteEvent, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
-import type { Values } from '../../../conformance/io/values.ts';
-import { isProviderWrite, parsePoint, withCompanion } from '../history/points.ts';
+import type { PlaceholderLookup } from '../../../conformance/io/values.ts';
+import { isProviderWrite, parsePoint, placeWithCompanion } from '../history/points.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
-import { jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
-import { FEW_STOPS, JUMPS, STOPS } from './jump-lengths.ts';
+import { type JobWatchContext, type ScheduledJob, scheduledJobsOf, watchWhetherJobActs } from './jobs.ts';
+import { COARSE_JOB_OFFSETS_MS, JOB_OFFSETS_MS, JUMP_LENGTHS_MS } from './jump-lengths.ts';
 import type { Scheduler, SchedulerContext, Waiter } from './scheduler.ts';
 import type { WaitOptions as SchedulerWait, WaitProgress } from './wait-progress.ts';
 
-interface TimeContext extends Pick<SchedulerContext, 'signal' | 'record' | 'pause'>, Watched {
+interface TimeContext extends Pick<SchedulerContext, 'signal' | 'record' | 'pause'>, JobWatchContext {
   readonly scheduler: Scheduler;
-  readonly grain: Grain;
+  readonly grain: ClockStepSize;
   readonly schedule: FaultSchedule;
-  readonly values: Values;
+  readonly values: PlaceholderLookup;
   readonly faults: { isRetry(purpose: string, place: string): boolean };
   /** `front` is the instance that takes the client's requests. */
   readonly deployment: { readonly dir: string; readonly front: Instance };
   readonly races: { releaseHeldJobs(): void };
   /** Offers these faults at a place, and returns the one that the schedule has there. */
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
-  start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
+  start(command: string, own: Readonly<Record<string, string>>, values: PlaceholderLookup): Program;
   killCaller(caller: Instance): Promise<void>;
 }
 
@@ -49,7 +49,7 @@ export const CALL_DELAYS = ['a slow request', 'a slow reply', 'downtime'] as con
 export type DelayKind =
   (typeof CALL_DELAYS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause' | 'a slow commit';
 
-export class Time {
+export class TimePassesInjector {
   /** The file's `clock`, in ms. */
   readonly length: number;
   /** The length of the jump, once the fault has been injected. */
@@ -61,7 +61,7 @@ export class Time {
   /** The program must not be started before this resolves. */
   downtime: Promise<void> | undefined;
   /** The kind of delay that was injected. */
-  wait: DelayKind | undefined;
+  injectedDelay: DelayKind | undefined;
   private readonly run: TimeContext;
   private readonly started: Program[] = [];
   /** The offsets within a jump at which the scheduled jobs run. */
@@ -74,7 +74,7 @@ export class Time {
 
   constructor(run: TimeContext, clock: string) {
     this.run = run;
-    this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
+    this.stops = run.grain === 'coarse' ? COARSE_JOB_OFFSETS_MS : JOB_OFFSETS_MS;
     this.length = msOf(clock);
   }
 
@@ -96,7 +96,7 @@ export class Time {
    * Whether this point is exempt from faults at the moment. How often a poller asks in a jump depends on the steps of the clock, so no schedule can
    * name one of its calls. Writes to providers stay fault points, unless `recover` sends them.
    */
-  spares(point: string): boolean {
+  exemptsFromFaults(point: string): boolean {
     if (this.startedJob?.place[0] === 'recover') return true;
     const isInJump = [...this.activeWaits].some(([{ passedMs }, sparedFromMs]) => passedMs >= sparedFromMs);
     return (isInJump || this.startedJob !== undefined) && !isProviderWrite(parsePoint(point).place);
@@ -104,30 +104,36 @@ export class Time {
 
   /** Returns the fault if it can still be offered, since a schedule has it at most once. */
   faults(effect?: EffectSpec): readonly 'time-passes'[] {
-    return (this.wait ?? this.jumpMs) === undefined ? allowed(['time-passes'], this.run.spec, effect) : [];
+    return (this.injectedDelay ?? this.jumpMs) === undefined
+      ? faultsNotExcluded(['time-passes'], this.run.spec, effect)
+      : [];
   }
 
   /** Offers a point for each way to wait, and returns the one that the schedule has. A retry gets none of its own. */
-  at<Offered extends DelayKind>(call: string, waits: readonly Offered[], effect?: EffectSpec): Offered | undefined {
+  offerDelay<Offered extends DelayKind>(
+    call: string,
+    waits: readonly Offered[],
+    effect?: EffectSpec,
+  ): Offered | undefined {
     if (this.run.faults.isRetry('wait', call)) return undefined;
-    const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
+    const mayKill = faultsNotExcluded([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
     const wait = waits
       .filter((each) => mayKill || each !== 'downtime')
-      .find((each) => this.run.faultAt(withCompanion(call, each), this.faults(effect)) !== undefined);
-    this.wait ??= wait;
+      .find((each) => this.run.faultAt(placeWithCompanion(call, each), this.faults(effect)) !== undefined);
+    this.injectedDelay ??= wait;
     return wait;
   }
 
   /** Holds a call during the jump, or until its caller `isGone`. */
   hold(what: string, isGone?: () => boolean, mostDelayMs = Infinity): Promise<void> {
     const holdMs = Math.min(mostDelayMs, longestMessageDelayOf(this.run.spec));
-    return this.run.scheduler.holding((waiter) => this.jump(`holds ${what}`, holdMs, { isOver: isGone }, waiter));
+    return this.run.scheduler.withClockHeld((waiter) => this.jump(`holds ${what}`, holdMs, { isOver: isGone }, waiter));
   }
 
   /** Kills the instance, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
-  crash(hangUp: () => void, caller = this.run.deployment.front): Promise<void> {
+  killAndKeepDown(hangUp: () => void, caller = this.run.deployment.front): Promise<void> {
     const mostDelayMs = longestDowntimeOf(this.run.spec);
-    this.downtime = this.run.scheduler.holding(async (waiter) => {
+    this.downtime = this.run.scheduler.withClockHeld(async (waiter) => {
       await this.run.killCaller(caller);
       hangUp();
       await this.jump(`keeps ${caller.title} down`, mostDelayMs, {}, waiter);
@@ -156,17 +162,17 @@ export class Time {
     delay.endedAt = preciseTime();
     if (!isFirst) return;
     this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : lastChangeMs;
-    this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);
+    this.jumpMs = Math.min(ms, JUMP_LENGTHS_MS.find((each) => each >= passed) ?? ms);
   }
 
   /** Lets the horizon pass, and then waits for the scheduled jobs that are still running. */
-  async finish(horizonMs: number, hooks: Hooks): Promise<void> {
+  async passHorizonWithJobs(horizonMs: number, hooks: Hooks): Promise<void> {
     const { run } = this;
     await this.pass(horizonMs, hooks, run.scheduler, nearHorizonOf(run.spec));
     const running = this.started.filter(({ exit }) => exit === undefined);
     if (running.length === 0) return;
     const over = Promise.all(running.map(({ exited }) => exited));
-    await run.scheduler.awaiting(Promise.race([over, run.pause(run.spec.limits.runMs)]), horizonMs);
+    await run.scheduler.awaitSkippingSleeps(Promise.race([over, run.pause(run.spec.limits.runMs)]), horizonMs);
   }
 
   /**
@@ -182,7 +188,7 @@ export class Time {
     const { run } = this;
     const before = this.passed;
     const running = new Map<string, Program>();
-    const jobs = [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()];
+    const jobs = [...new Map(scheduledJobsOf(run.spec).map((job) => [job.command, job])).values()];
     const stops = [...this.stops.filter((each) => each < ms), ms];
     let lastChangeMs: number | undefined;
     let reviewedCount: number | undefined;
@@ -219,7 +225,7 @@ export class Time {
     const { run } = this;
     const { name, place, command } = job;
     if (run.signal.aborted || (running.has(command) && running.get(command)?.process.exit === undefined)) return false;
-    const hasActed = watchJob(run, command);
+    const hasActed = watchWhetherJobActs(run, command);
     run.record({ type: 'note', kind: 'other', party: PROGRAM, job: name, text: `runs its job "${name}"` });
     const program = run.start(command, place[0] === 'recover' ? {} : (run.spec.server?.env ?? {}), run.values);
     program.process.child.stdin?.end();

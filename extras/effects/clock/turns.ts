@@ -7,15 +7,15 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
 import type { WaitProgress } from './wait-progress.ts';
 
 /** For each file, a text that changes when the file does. To read a database of SQLite changes its `-shm`, so that is left out. */
 export function fileStampsIn(dir: string): ReadonlyMap<string, string> {
-  const names = attempt(() => readdirSync(dir, { recursive: true, encoding: 'utf8' })) ?? [];
+  const names = undefinedIfThrows(() => readdirSync(dir, { recursive: true, encoding: 'utf8' })) ?? [];
   const stamps = new Map<string, string>();
   for (const name of names.filter((each) => !each.endsWith('-shm'))) {
-    const stats = attempt(() => statSync(join(dir, name)));
+    const stats = undefinedIfThrows(() => statSync(join(dir, name)));
     if (stats?.isFile() === true) stamps.set(name, `${stats.size} ${stats.mtimeMs}`);
   }
   return stamps;
@@ -26,7 +26,7 @@ export const changedFiles = (before: ReadonlyMap<string, string>, after: Readonl
   [...new Set([...before.keys(), ...after.keys()])].filter((name) => before.get(name) !== after.get(name));
 
 /** Counts the turns of one wait. */
-export class Turns {
+export class WorkTurnCounter {
   count = 0;
   private readonly dir: string;
   private readonly knownFiles = new Set<string>();

@@ -2,16 +2,16 @@
  * `WaitProgress` tracks one wait of the scheduler: how much time has passed, and how large the next step may be. Steps are small just after *progress* (an
  * event that is no poll or heartbeat), since a retry may follow soon. They grow with the time since then, so that two idle days take few steps.
  */
-import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
+import { type ClockStepSize, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
-import { isChange, newsIn } from '../history/news.ts';
+import { isStateChange, progressEventsIn } from '../history/progress.ts';
 import { isClockStep } from '../history/time.ts';
 
 /** What to wait for. The wait ends at the first of `mostMs`, `endsAfterQuietMs`, `until` and `isOver`. */
 export interface WaitOptions {
   readonly mostMs: number;
   /** The wait ends once there has been no progress for this long. */
-  readonly calmMs?: number;
+  readonly endsAfterQuietMs?: number;
   /** The wait ends at once when this promise settles, even if the program is at work. */
   readonly until?: Promise<unknown> | undefined;
   /** Asked whenever the program is at rest. */
@@ -21,11 +21,11 @@ export interface WaitOptions {
   /** No step goes beyond this offset from the start of the wait, so that `atRest` can act then. */
   readonly nextStopMs?: (() => number) | undefined;
   /** How fast the steps grow. The default is `fine`, which is the slowest. */
-  readonly grain?: Grain;
+  readonly grain?: ClockStepSize;
   /** Whether the history shows its steps: all of them, or (`before news`) only those that progress has followed. By default it shows none. */
   readonly shown?: 'always' | 'before news';
   /** If the program never comes to rest, the wait just ends. A rival may be spinning on a lock that a held call has. */
-  readonly mayEndRestless?: boolean;
+  readonly mayEndWhileBusy?: boolean;
 }
 
 /** Timers that are so close to each other fire in one step. */
@@ -42,7 +42,7 @@ export class WaitProgress {
   readonly wait: WaitOptions;
   passedMs = 0;
   /** The time since the latest progress. The steps grow with it, and so are small again for a retry. */
-  calmMs = 0;
+  msSinceProgress = 0;
   /** How many reviews have found a change among the new events. */
   changeCount = 0;
   private readonly events: readonly Event[];
@@ -62,13 +62,13 @@ export class WaitProgress {
   }
 
   get isOver(): boolean {
-    const { mostMs, calmMs = Infinity, isOver } = this.wait;
-    return this.passedMs >= mostMs || this.calmMs >= calmMs || isOver?.() === true;
+    const { mostMs, endsAfterQuietMs: calmMs = Infinity, isOver } = this.wait;
+    return this.passedMs >= mostMs || this.msSinceProgress >= calmMs || isOver?.() === true;
   }
 
   /** The smallest next step. It is a share of the time since the latest progress, and the timers within it fire together. */
   get leastStepMs(): number {
-    const { calmMs, isInCall } = this;
+    const { msSinceProgress: calmMs, isInCall } = this;
     const grain = this.wait.grain === 'exact' ? 'fine' : (this.wait.grain ?? 'fine');
     if (grain === 'fine' && calmMs < EXACT_MS) return LEAST_EXACT_STEP_MS;
     const inCall = Math.max(Math.min(calmMs / 24, HEARTBEAT_MS), calmMs / 500);
@@ -79,8 +79,8 @@ export class WaitProgress {
   }
 
   get mostStepMs(): number {
-    const { mostMs, calmMs = Infinity, nextStopMs } = this.wait;
-    return Math.min(Math.min(mostMs, nextStopMs?.() ?? Infinity) - this.passedMs, calmMs - this.calmMs);
+    const { mostMs, endsAfterQuietMs: calmMs = Infinity, nextStopMs } = this.wait;
+    return Math.min(Math.min(mostMs, nextStopMs?.() ?? Infinity) - this.passedMs, calmMs - this.msSinceProgress);
   }
 
   /** Whether a step of `stepMs` would make the timer that is due in `timerMs` later than the program can be expected to bear. */
@@ -90,7 +90,7 @@ export class WaitProgress {
 
   pass(ms: number): void {
     this.passedMs += ms;
-    this.calmMs += ms;
+    this.msSinceProgress += ms;
   }
 
   /**
@@ -100,8 +100,8 @@ export class WaitProgress {
   review(hasActed = false): readonly Event[] {
     const events = this.events.slice(this.reviewedCount);
     this.reviewedCount = this.events.length;
-    const news = newsIn(events, this.knownCalls);
-    this.changeCount += Number(news.some(isChange));
+    const news = progressEventsIn(events, this.knownCalls);
+    this.changeCount += Number(news.some(isStateChange));
     if (news.length > 0 || hasActed) {
       this.noteActivity();
       return [];
@@ -118,7 +118,7 @@ export class WaitProgress {
   /** Notes that the program has done something, which makes the steps small again. */
   noteActivity(): void {
     this.stepsSinceProgress = [];
-    if (this.activityCount++ < MAX_STEP_RESETS) this.calmMs = 0;
+    if (this.activityCount++ < MAX_STEP_RESETS) this.msSinceProgress = 0;
   }
 
   /** Hides the steps after the last progress from the report, if the wait asks for that. */

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { StatementResponse } from '../../../conformance/harness/events/events.ts';
-import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
+import type { RedisCommandWords } from '../../../conformance/harness/stores/redis-wire.ts';
 import type { Kind } from '../../../conformance/harness/stores/statements.ts';
 
 /** Matches the kind `upkeep`, which is no fault point: commands about the connection or the server, those that block, and pub/sub. */
@@ -15,7 +15,7 @@ const READ =
   /^(M?GET|GETRANGE|STRLEN|EXISTS|P?TTL|TYPE|KEYS|[HSZ]?SCAN|H(M?GET|GETALL|EXISTS|LEN|KEYS|VALS)|L(LEN|RANGE|INDEX|POS)|S(MEMBERS|M?ISMEMBER|CARD)|Z(M?SCORE|CARD|COUNT|(REV)?(RANK|RANGE(BY\w+)?))|X(LEN|(REV)?RANGE|INFO|PENDING)|JSON\.M?GET|\w+_RO)$/;
 const OPTION = /^(NX|XX|EX|PX)$/;
 
-export function kindOfCommands(commands: readonly Words[]): Kind {
+export function kindOfCommands(commands: readonly RedisCommandWords[]): Kind {
   const names = commands.map(([name = '']) => name).filter((name) => !UPKEEP.test(name));
   if (names.length === 0) return 'upkeep';
   const queued = names.filter((name) => name !== 'EXEC');
@@ -31,25 +31,25 @@ export const shapeOfKey = (key: string): string =>
     .replace(/order-1[a-z]?/g, '{order}')
     .replace(/[^:{}]+/g, (part) => (/\d|[^!-~]|^(?=.*[a-z])(?=.*[A-Z]).{16}/.test(part) ? '?' : part));
 
-const optionsOf = ([command, , , ...rest]: Words): Words =>
+const optionsOf = ([command, , , ...rest]: RedisCommandWords): RedisCommandWords =>
   command === 'SET' ? rest.map((word) => word.toUpperCase()).filter((word) => OPTION.test(word)) : [];
 
 const digestOf = (script: string): string => createHash('sha1').update(script, 'latin1').digest('hex');
 
 /** Remembers what each script calls, since a client sends its text once, and from then on only its digest. */
-export class Scripts {
+export class LuaScripts {
   private readonly callsByDigest = new Map<string, readonly string[]>();
 
   /**
    * Whether the command names a script by an unknown digest. Client libraries send the digest first, and the text only after the server's NOSCRIPT.
    * That first try does nothing.
    */
-  lacks([command = '', digest = '']: Words): boolean {
+  namesUnknownScript([command = '', digest = '']: RedisCommandWords): boolean {
     return command.startsWith('EVALSHA') && !this.callsByDigest.has(digest.toLowerCase());
   }
 
   /** Returns the commands that a Lua script calls, and none for a command that is no script. */
-  callsOf([command = '', first = '', second = '']: Words): readonly string[] {
+  callsOf([command = '', first = '', second = '']: RedisCommandWords): readonly string[] {
     if (command.startsWith('EVALSHA')) return this.callsByDigest.get(first.toLowerCase()) ?? [];
     if (!/^(EVAL|SCRIPT)/.test(command)) return [];
     const text = command === 'SCRIPT' ? second : first;
@@ -60,13 +60,14 @@ export class Scripts {
 }
 
 /** The keys and the values of a command, without the text of its script and the number of that script's keys. */
-export const argumentsOf = (words: Words): Words => words.slice(/^(EVAL|FCALL)/.test(words[0] ?? '') ? 3 : 1);
+export const argumentsOf = (words: RedisCommandWords): RedisCommandWords =>
+  words.slice(/^(EVAL|FCALL)/.test(words[0] ?? '') ? 3 : 1);
 
 /**
  * Returns the command with the shape of its first key. A script has the same name whether it comes by its text or by its digest. `scrubbed` removes
  * the values that differ between runs.
  */
-export function shapeOfCommand(words: Words, scrubbed: (text: string) => string): string {
+export function shapeOfCommand(words: RedisCommandWords, scrubbed: (text: string) => string): string {
   const [command = '', first, count, firstOfScript] = words;
   const shaped = (key: string | undefined) => (key === undefined ? [] : [shapeOfKey(scrubbed(key))]);
   if (!/^(EVAL|FCALL)/.test(command)) return [command, ...shaped(first), ...optionsOf(words)].join(' ');
@@ -77,13 +78,13 @@ export function shapeOfCommand(words: Words, scrubbed: (text: string) => string)
 }
 
 /** The command with its first key as it is. That tells the heartbeat `SET shop-1` from the work `SET 7f3a`, which has its shape. */
-export function exactNameOf([command = '', first, count, firstOfScript]: Words): string {
+export function commandWithExactKey([command = '', first, count, firstOfScript]: RedisCommandWords): string {
   if (!/^(EVAL|FCALL)/.test(command)) return `${command} ${first}`;
   return `EVAL ${count === '0' ? '' : firstOfScript}`;
 }
 
 /** The keys from which a blocking command takes an item; none for any other command. */
-export function keysAwaitedBy([command = '', ...rest]: Words): Words {
+export function keysAwaitedBy([command = '', ...rest]: RedisCommandWords): RedisCommandWords {
   if (/^(BRPOPLPUSH|BLMOVE)$/.test(command)) return rest.slice(0, 1);
   if (/^B[LZ]MPOP$/.test(command)) return rest.slice(2, 2 + Number(rest[1]));
   if (/^B([LR]POP|ZPOPM(IN|AX))$/.test(command)) return rest.slice(0, -1);
@@ -93,7 +94,7 @@ export function keysAwaitedBy([command = '', ...rest]: Words): Words {
 }
 
 /** The key that the command sets only if it does not exist. */
-export const keySetIfAbsentBy = (words: Words): string | undefined =>
+export const keySetIfAbsentBy = (words: RedisCommandWords): string | undefined =>
   words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
 
 /** Summarizes a response from its first line in the protocol RESP. The summary shows no stored text, and no number of more than seven digits. */

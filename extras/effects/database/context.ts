@@ -4,15 +4,15 @@
  * gets no faults.
  */
 import type { Socket } from 'node:net';
-import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
+import type { NameLookupLog } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Access, Branch, CallEvent, Event, Phase } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
-import type { Point } from '../../../conformance/harness/search/injector.ts';
+import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
 import type { Kind } from '../../../conformance/harness/stores/statements.ts';
 import type { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
-import type { Unseen } from '../history/unseen.ts';
+import type { NotSeenLine } from '../history/unseen.ts';
 import type { FaultPath } from '../messages/fault-path.ts';
 import type { PendingMessage } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -31,11 +31,11 @@ export interface StoreContext {
   /** `unrecordedCount` counts the statements that have passed without being recorded. */
   readonly outputs: { unrecordedCount: number };
   /** The lines that the report lists under "Not seen". */
-  readonly unseen: Unseen[];
+  readonly unseen: NotSeenLine[];
   /** Notes which names of the effects file were found, so that a misspelt one is reported. */
-  readonly lookups: Lookups;
+  readonly lookups: NameLookupLog;
   /** The fault points of the run without faults. It is undefined during that run itself. */
-  readonly root: { readonly points: readonly Point[] } | undefined;
+  readonly root: { readonly points: readonly InjectionPoint[] } | undefined;
   /** Records each message, and injects its fault. */
   readonly path: FaultPath;
   /** Decides when time passes for the program. */

@@ -6,8 +6,8 @@
  * server.
  */
 
-import type { Account, Engine, Link } from '../../../conformance/harness/stores/engine.ts';
-import type { Routines } from '../../../conformance/harness/stores/statements.ts';
+import type { DatabaseAccount, Engine, HarnessConnection } from '../../../conformance/harness/stores/engine.ts';
+import type { WritingRoutines } from '../../../conformance/harness/stores/statements.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { RowSnapshot } from './snapshot.ts';
 
@@ -19,33 +19,33 @@ export class DatabaseCopy {
   /** The ids of the distributed transactions that the program has used here. */
   readonly xids = new Set<string>();
   private readonly engine: Engine;
-  private readonly account: Account;
-  private readonly links: Promise<Link>[] = [];
-  private link: Promise<Link> | undefined;
+  private readonly account: DatabaseAccount;
+  private readonly links: Promise<HarnessConnection>[] = [];
+  private link: Promise<HarnessConnection> | undefined;
   private snapshot: Promise<RowSnapshot | undefined> | undefined;
-  private knownRoutines: Promise<Routines> | undefined;
+  private knownRoutines: Promise<WritingRoutines> | undefined;
 
-  constructor(name: string, engine: Engine, account: Account) {
+  constructor(name: string, engine: Engine, account: DatabaseAccount) {
     this.name = name;
     this.engine = engine;
     this.account = account;
   }
 
-  linked(): Promise<Link> {
-    this.link ??= this.newLink();
+  sharedConnection(): Promise<HarnessConnection> {
+    this.link ??= this.newConnection();
     return this.link;
   }
 
-  newLink(login = this.account): Promise<Link> {
+  newConnection(login = this.account): Promise<HarnessConnection> {
     const link = this.engine.connect(login, this.name);
     this.links.push(link);
     return link;
   }
 
   /** Saves its rows, unless they are saved already. */
-  async keep(): Promise<void> {
+  async saveRows(): Promise<void> {
     const taken = async () => {
-      const snapshot = new RowSnapshot(this.engine, await this.newLink());
+      const snapshot = new RowSnapshot(this.engine, await this.newConnection());
       await snapshot.take();
       return snapshot;
     };
@@ -59,17 +59,17 @@ export class DatabaseCopy {
   }
 
   async hasTables(): Promise<boolean> {
-    return (await this.engine.tables(await this.linked())).length > 0;
+    return (await this.engine.tables(await this.sharedConnection())).length > 0;
   }
 
   /** Whether a statement is waiting for a lock. */
   async isBlocked(): Promise<boolean> {
-    return this.engine.isBlocked(await this.linked(), this.name).catch(() => false);
+    return this.engine.isBlocked(await this.sharedConnection(), this.name).catch(() => false);
   }
 
   /** Returns the names of the stored functions and triggers. They are read at the first call, since a program may run its migrations when it starts. */
-  routines(): Promise<Routines> {
-    this.knownRoutines ??= this.linked()
+  routines(): Promise<WritingRoutines> {
+    this.knownRoutines ??= this.sharedConnection()
       .then((link) => link.rows(this.engine.routines))
       .then((rows) => new Set(rows.map(({ name }) => String(name).toLowerCase())));
     return this.knownRoutines;
@@ -79,17 +79,17 @@ export class DatabaseCopy {
     this.knownRoutines = undefined;
   }
 
-  async prepared(): Promise<readonly string[]> {
-    return this.xids.size === 0 ? [] : this.engine.prepared(await this.linked(), [...this.xids]);
+  async preparedXids(): Promise<readonly string[]> {
+    return this.xids.size === 0 ? [] : this.engine.prepared(await this.sharedConnection(), [...this.xids]);
   }
 
   /** Rolls back the prepared transactions, which would keep the database from being dropped. */
   async rollBackPrepared(): Promise<void> {
     for (let tries = 0; tries < ROLLBACK_TRIES; tries++) {
-      const left = await this.prepared().catch(() => []);
+      const left = await this.preparedXids().catch(() => []);
       if (left.length === 0) return;
       if (tries > 0) await sleep(ROLLBACK_PAUSE_MS);
-      for (const xid of left) await (await this.linked()).rows(this.engine.rollbackOf(xid)).catch(() => {});
+      for (const xid of left) await (await this.sharedConnection()).rows(this.engine.rollbackOf(xid)).catch(() => {});
     }
   }
 

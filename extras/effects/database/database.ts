@@ -13,15 +13,15 @@
 import type { Socket } from 'node:net';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
 import { branchStepOf, xidIn } from '../../../conformance/harness/stores/branches.ts';
-import type { Guard, Link, Statement } from '../../../conformance/harness/stores/engine.ts';
+import type { HarnessConnection, Statement, StatementGuard } from '../../../conformance/harness/stores/engine.ts';
 import { withTlsIfNeeded } from '../../../conformance/harness/stores/relay.ts';
 import type { DatabaseServer } from '../../../conformance/harness/stores/server.ts';
 import type { StatementTables } from '../../../conformance/harness/stores/statements.ts';
 import { Transaction } from '../../../conformance/harness/stores/transactions.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { asText, filledText, type Values } from '../../../conformance/io/values.ts';
+import { asText, type PlaceholderLookup, textWithPlaceholdersFilled } from '../../../conformance/io/values.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import type { Entrance } from '../sandbox/topology.ts';
+import type { RelayAddress } from '../sandbox/topology.ts';
 import type { NamedStatement, StoreContext } from './context.ts';
 import { DatabaseCopy } from './copy.ts';
 import { StatementNames } from './naming.ts';
@@ -56,7 +56,7 @@ export class Database extends Store {
   private aliasOfFirst: string | undefined;
   private isSettingUp = false;
   /** The connection for the queries of the effects file, which have no more rights than the program. */
-  private reader: Promise<{ readonly link: Link; readonly user: string }> | undefined;
+  private reader: Promise<{ readonly link: HarnessConnection; readonly user: string }> | undefined;
   private refusal: string | undefined;
 
   constructor(service: InstalledService, server: DatabaseServer, options: DatabaseOptions) {
@@ -76,7 +76,7 @@ export class Database extends Store {
   }
 
   async keep(): Promise<void> {
-    if (this.options.isKeeping) await Promise.all(this.copies.map((copy) => copy.keep()));
+    if (this.options.isKeeping) await Promise.all(this.copies.map((copy) => copy.saveRows()));
   }
 
   async restore(): Promise<boolean> {
@@ -85,9 +85,14 @@ export class Database extends Store {
   }
 
   /** Runs a query of the effects file, and returns its rows as JSON. The query bypasses the relay. */
-  async query(name: string, sql: string, values: Values): Promise<{ readonly text: string; readonly json: unknown }> {
-    const escaped: Values = (each) => asText(values(each)) && this.server.engine.escaped(asText(values(each)) ?? '');
-    const [guard, statement] = [this.guard(), filledText(sql, escaped)];
+  async query(
+    name: string,
+    sql: string,
+    values: PlaceholderLookup,
+  ): Promise<{ readonly text: string; readonly json: unknown }> {
+    const escaped: PlaceholderLookup = (each) =>
+      asText(values(each)) && this.server.engine.escaped(asText(values(each)) ?? '');
+    const [guard, statement] = [this.guard(), textWithPlaceholdersFilled(sql, escaped)];
     try {
       this.reader ??= this.openReader();
       const { link, user } = await this.reader;
@@ -104,7 +109,7 @@ export class Database extends Store {
   }
 
   async hasPrepared(): Promise<boolean> {
-    return (await Promise.all(this.copies.map((copy) => copy.prepared()))).flat().length > 0;
+    return (await Promise.all(this.copies.map((copy) => copy.preparedXids()))).flat().length > 0;
   }
 
   async isBlocked(): Promise<boolean> {
@@ -119,19 +124,22 @@ export class Database extends Store {
   }
 
   /** The queries go to the first database, unless the program keeps all its tables in a further one. */
-  private async openReader(): Promise<{ readonly link: Link; readonly user: string }> {
+  private async openReader(): Promise<{ readonly link: HarnessConnection; readonly user: string }> {
     const login = await this.server.login();
     const haveTables = await Promise.all(this.copies.map((copy) => this.copies.length === 1 || copy.hasTables()));
     const copy = this.copies[haveTables.indexOf(true)] ?? this.copies[0];
     if (copy === undefined) throw new Error('the database is not set up');
-    return { user: login.user, link: await (this.server.tenancy ? copy.newLink(login) : copy.linked()) };
+    return {
+      user: login.user,
+      link: await (this.server.tenancy ? copy.newConnection(login) : copy.sharedConnection()),
+    };
   }
 
   /**
    * Returns the guard of a server of the user's. A setup script may go on after a refusal, as `psql` does, so that is only a warning. A refusal
    * while faults are tried, or a lack of rights, ends the run.
    */
-  private guard(): Guard | undefined {
+  private guard(): StatementGuard | undefined {
     return this.server.tenancy?.guard(this.first, (why) => {
       this.refusal = why;
       if (this.currentRun?.isTrying || this.server.tenancy?.lackOfRights !== undefined)
@@ -155,7 +163,7 @@ export class Database extends Store {
   }
 
   /** Makes this database the first, and gives the placeholders their values. */
-  private async makeFirst(name: string, entrance: Entrance, currentRun: StoreContext): Promise<void> {
+  private async makeFirst(name: string, entrance: RelayAddress, currentRun: StoreContext): Promise<void> {
     const { user, password } = await this.server.login();
     /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
     if (!/^[a-z]*$/.test(password)) currentRun.deployment.credentials.add(password);

@@ -9,14 +9,14 @@ import type { DatabaseKind } from '../../../conformance/harness/effects-file/flo
 import type { Branch } from '../../../conformance/harness/events/events.ts';
 import { branchIdOf, branchStepOf, transactionIdOf, xidIn } from '../../../conformance/harness/stores/branches.ts';
 import {
-  isCompound,
-  kindOf,
-  nameOf,
-  type Routines,
+  kindOfSqlShape,
+  readsBeforeWriting,
   type StatementTables,
-  shapeOf,
+  shortNameOfShape,
+  sqlShapeOf,
   staysInTransaction,
   tablesOf,
+  type WritingRoutines,
 } from '../../../conformance/harness/stores/statements.ts';
 import type { Transaction } from '../../../conformance/harness/stores/transactions.ts';
 import { parsePoint, placeOfStatement, withoutEdge } from '../history/points.ts';
@@ -27,7 +27,7 @@ import { statesIn } from './states.ts';
 /** The connection on which a statement has come. */
 interface Connection {
   readonly transaction: Transaction;
-  readonly routines: Routines;
+  readonly routines: WritingRoutines;
   /** The name of the connection's database if the setup has created that one, and undefined for the default database. */
   readonly further: string | undefined;
   /** The databases that the setup has created, if a statement can reach them by name, as in MySQL. */
@@ -50,16 +50,16 @@ export class StatementNames {
     { transaction, routines, further, reachable }: Connection,
     { schedule, scrubbed }: StoreContext,
   ): NamedStatement {
-    const scrubbedShapeOf = (statement: string) => shapeOf(scrubbed(statement), this.dialect);
+    const scrubbedShapeOf = (statement: string) => sqlShapeOf(scrubbed(statement), this.dialect);
     const shape = scrubbedShapeOf(text);
     const whereText = further === undefined ? '' : ` (in ${further})`;
-    const label = `${nameOf(shape)}${whereText}`;
+    const label = `${shortNameOfShape(shape)}${whereText}`;
     const step = branchStepOf(shape);
     const xid = (step && xidIn(text)) ?? '';
     const isXa = this.dialect === 'mysql' && xid !== '';
     const branch = step && { step, id: branchIdOf(xid), ...(isXa && { transaction: transactionIdOf(xid) }) };
     /** Each step of a branch but its start outlasts a crash, as a commit does. */
-    const kind = step === undefined || step === 'start' ? kindOf(shape, routines) : 'commit';
+    const kind = step === undefined || step === 'start' ? kindOfSqlShape(shape, routines) : 'commit';
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     /** A query that writes and commits has a name of its own, so it is told from others as any statement is. */
     const committedTables = kind === 'commit' ? tablesOf(shape, 'write').names : [];
@@ -68,7 +68,8 @@ export class StatementNames {
     const commit = { call: placeOfStatement('sql', `commit of ${label}`), label: `commit of ${label}` };
     /** A statement that does several things can be paused before its commit. A saved failure may also name the commit of a `with` that only reads. */
     const mayPauseBeforeCommit =
-      isCompound(shape, routines) || schedule.some(({ at }) => withoutEdge(parsePoint(at).place) === commit.call);
+      readsBeforeWriting(shape, routines) ||
+      schedule.some(({ at }) => withoutEdge(parsePoint(at).place) === commit.call);
     const qualifiers = [...shape.matchAll(/([\w$-]+)`?\./g)].map(([, name]) => name);
     const reached = reachable.filter((name) => qualifiers.includes(name));
     const ownDatabases = further === undefined ? undefined : [further];

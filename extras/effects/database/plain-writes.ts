@@ -4,8 +4,8 @@
  * certain then.
  */
 import type { PlainWrite } from '../../../conformance/harness/events/events.ts';
-import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
-import { type Routines, tablesOf } from '../../../conformance/harness/stores/statements.ts';
+import type { RedisCommandWords } from '../../../conformance/harness/stores/redis-wire.ts';
+import { tablesOf, type WritingRoutines } from '../../../conformance/harness/stores/statements.ts';
 import { keySetIfAbsentBy, keysAwaitedBy, kindOfCommands } from './commands.ts';
 
 const VERB_OF_SQL: Readonly<Record<string, PlainWrite['verb']>> = {
@@ -15,7 +15,7 @@ const VERB_OF_SQL: Readonly<Record<string, PlainWrite['verb']>> = {
 };
 
 /** `shape` is the statement without its values, and `routines` names the database's stored functions and triggers. */
-export function plainWritesOfSql(shape: string, routines: Routines): readonly PlainWrite[] | undefined {
+export function plainWritesOfSql(shape: string, routines: WritingRoutines): readonly PlainWrite[] | undefined {
   const verb = VERB_OF_SQL[/^(insert|update|delete)\b[^;]*$/i.exec(shape)?.[1]?.toLowerCase() ?? ''];
   const [collection, ...furtherTables] = tablesOf(shape, 'write').names;
   if (verb === undefined || collection === undefined || furtherTables.length > 0) return undefined;
@@ -32,7 +32,7 @@ const VERB_OF_COMMAND: readonly (readonly [RegExp, PlainWrite['verb']])[] = [
   [/^(DEL|DELEX|DELIFEQ|UNLINK|GETDEL)$/, 'clears'],
 ];
 
-function plainWritesOfCommand(words: Words): readonly PlainWrite[] | undefined {
+function plainWritesOfCommand(words: RedisCommandWords): readonly PlainWrite[] | undefined {
   const [command = '', first = '', second = ''] = words;
   if (MOVES.test(command))
     return [
@@ -48,7 +48,7 @@ function plainWritesOfCommand(words: Words): readonly PlainWrite[] | undefined {
 }
 
 /** `commands` are one command, or those of a transaction. */
-export function plainWritesOfRedis(commands: readonly Words[]): readonly PlainWrite[] | undefined {
+export function plainWritesOfRedis(commands: readonly RedisCommandWords[]): readonly PlainWrite[] | undefined {
   const writes = commands.map(plainWritesOfCommand);
   return writes.includes(undefined) ? undefined : writes.flatMap((each) => each ?? []);
 }

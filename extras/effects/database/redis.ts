@@ -15,8 +15,12 @@ import { dirname } from 'node:path';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
 import { sendRedisCommand, startRedis } from '../../../conformance/harness/stores/redis-server.ts';
-import { passRedis, type RedisRequest, type Words } from '../../../conformance/harness/stores/redis-wire.ts';
-import { nameOf } from '../../../conformance/harness/stores/statements.ts';
+import {
+  passRedis,
+  type RedisCommandWords,
+  type RedisRequest,
+} from '../../../conformance/harness/stores/redis-wire.ts';
+import { shortNameOfShape } from '../../../conformance/harness/stores/statements.ts';
 import { removeFolder } from '../../../conformance/io/launch/janitor.ts';
 import type { Process } from '../../../conformance/io/launch/process.ts';
 import { fieldsIn } from '../history/content.ts';
@@ -25,12 +29,12 @@ import { placeOfStatement } from '../history/points.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import {
   argumentsOf,
-  exactNameOf,
+  commandWithExactKey,
   keySetIfAbsentBy,
   keysAwaitedBy,
   kindOfCommands,
+  LuaScripts,
   redisResponseOf,
-  Scripts,
   shapeOfCommand,
   shapeOfKey,
 } from './commands.ts';
@@ -51,7 +55,7 @@ export class Redis extends Store {
   private readonly busy = new Map<Socket, boolean>();
   /** The workers that have removed a job by a blocking command, and have written nothing since. */
   private readonly workersWithPoppedJob = new Set<string>();
-  private readonly scripts = new Scripts();
+  private readonly scripts = new LuaScripts();
   private path = '';
   private isSaved: Promise<boolean> | undefined;
 
@@ -91,7 +95,7 @@ export class Redis extends Store {
     this.path = await startRedis(dirname(currentRun.site.folder), { password, settings: SETTINGS, processes, clock });
     const entrance = this.listen(currentRun, { path: this.path }, async (near, far) => {
       await this.awaitClosedConnections(near);
-      const arrived = (words: Words) => {
+      const arrived = (words: RedisCommandWords) => {
         if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
       };
       passRedis({ near, far, arrived, onRequest: (request) => this.passRequest(request, near) });
@@ -101,13 +105,13 @@ export class Redis extends Store {
     for (const part of Object.entries({ url, ...entrance })) this.placeholderValues.set(...part);
   }
 
-  private commandSucceeds(words: Words): Promise<boolean> {
+  private commandSucceeds(words: RedisCommandWords): Promise<boolean> {
     return sendRedisCommand(this.path, this.service.password, words);
   }
 
   private async passRequest(request: RedisRequest, near: Socket): Promise<void> {
     const { commands, send, refuse, ask } = request;
-    const kind = this.scripts.lacks(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
+    const kind = this.scripts.namesUnknownScript(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
     const scriptCalls = commands.flatMap((words) => this.scripts.callsOf(words));
     if (kind === 'upkeep') return this.recordIfJobTaken(commands, redisResponseOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
@@ -129,10 +133,10 @@ export class Redis extends Store {
       near,
       ({ withNames, deployment }) => {
         const shapes = commands.map((words) => shapeOfCommand(words, withNames));
-        const label = nameOf(shapes.join('; '));
+        const label = shortNameOfShape(shapes.join('; '));
         return {
           call: placeOfStatement('redis', label),
-          identity: commands.map((words) => exactNameOf(words)).join('; '),
+          identity: commands.map((words) => commandWithExactKey(words)).join('; '),
           label,
           kind,
           fields: commands.flatMap(argumentsOf).flatMap(fieldsIn),
@@ -157,9 +161,15 @@ export class Redis extends Store {
   }
 
   /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
-  private recordIfJobTaken([words = []]: readonly Words[], response: StatementResponse, near: Socket): void {
+  private recordIfJobTaken(
+    [words = []]: readonly RedisCommandWords[],
+    response: StatementResponse,
+    near: Socket,
+  ): void {
     const { currentRun } = this;
-    const isWatched = currentRun !== undefined && (currentRun.isTrying || currentRun.phase !== undefined || currentRun.isRecordingStatements);
+    const isWatched =
+      currentRun !== undefined &&
+      (currentRun.isTrying || currentRun.phase !== undefined || currentRun.isRecordingStatements);
     const keys = keysAwaitedBy(words);
     if (!isWatched || keys.length === 0 || response.kind !== 'value') return;
     const caller = currentRun.deployment.callerOf(near);
@@ -198,7 +208,7 @@ export class Redis extends Store {
   }
 
   /** A lock whose release has not reached the server has no holder any more. */
-  private noticeFailedRelease(commands: readonly Words[]): void {
+  private noticeFailedRelease(commands: readonly RedisCommandWords[]): void {
     const releases = commands.filter(([command = '']) => /^(DEL|UNLINK|GETDEL|EVAL)/.test(command));
     for (const key of releases.flat()) if (this.holders.has(key)) this.holders.set(key, undefined);
   }

@@ -2,14 +2,14 @@
  * Puts the rows of a database back under a program that stays connected to it. The copies are temporary tables, which only
  * this connection sees. Sequences go on counting, so no id comes twice to a program that has cached a row.
  */
-import type { Engine, Link } from '../../../conformance/harness/stores/engine.ts';
+import type { Engine, HarnessConnection } from '../../../conformance/harness/stores/engine.ts';
 
 export class RowSnapshot {
   private readonly engine: Engine;
-  private readonly link: Link;
+  private readonly link: HarnessConnection;
   private checksums: ReadonlyMap<string, string> = new Map();
 
-  constructor(engine: Engine, link: Link) {
+  constructor(engine: Engine, link: HarnessConnection) {
     this.engine = engine;
     this.link = link;
   }

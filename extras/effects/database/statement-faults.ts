@@ -16,7 +16,7 @@ export const isDurable = (kind: Kind, isInTransaction: boolean): boolean =>
  * `isPruned` leaves out the faults that add nothing. A kill or a lost response after a statement that is not durable leaves the
  * database as the same fault at the point before does. A conflict at a read is left out too.
  */
-export function faultsAt(kind: Kind, isInTransaction: boolean, isPruned: boolean): readonly StatementFault[] {
+export function faultsAtStatement(kind: Kind, isInTransaction: boolean, isPruned: boolean): readonly StatementFault[] {
   const mayConflict = isInTransaction && (kind !== 'read' || !isPruned);
   return [
     ...(isDurable(kind, isInTransaction) || !isPruned ? (['kill-after', 'reply-lost'] as const) : []),

@@ -18,14 +18,14 @@ import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CALL_DELAYS } from '../clock/time.ts';
 import { isToRedis } from '../history/calls.ts';
 import { removesItem } from '../history/jobs.ts';
-import { isAtStatement, onEdge } from '../history/points.ts';
+import { isAtStatement, placeOnEdge } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
-import { unseen } from '../history/unseen.ts';
-import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
+import { notSeenLine } from '../history/unseen.ts';
+import { checkedEffectsOf, wordsOfQuery } from '../history/writers.ts';
 import type { InterceptedMessage, PendingMessage, Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { NamedStatement, StoreContext } from './context.ts';
-import { faultsAt, isDurable, type StatementFault } from './statement-faults.ts';
+import { faultsAtStatement, isDurable, type StatementFault } from './statement-faults.ts';
 
 export interface RelayedStatement {
   readonly currentRun: StoreContext;
@@ -45,7 +45,7 @@ export async function passStatement(
 ): Promise<CallEvent | undefined> {
   const { currentRun, service, statement, near } = relayed;
   const isIgnored = service.ignore?.some((part) => statement.text.includes(part)) === true;
-  if (currentRun.isTrying && isIgnored) currentRun.lookups.find(service.place);
+  if (currentRun.isTrying && isIgnored) currentRun.lookups.noteFound(service.place);
   const isRecorded = currentRun.isTrying || currentRun.phase !== undefined || currentRun.isRecordingStatements;
   const mayBeRoutine = currentRun.polls.isLearningRoutine;
   if (isIgnored || !isRecorded) currentRun.outputs.unrecordedCount++;
@@ -53,7 +53,7 @@ export async function passStatement(
 
   const caller = currentRun.deployment.callerOf(near);
   const asSent = currentRun.path.eventOf({ caller, callee: service.name, label: '' });
-  const plain = await currentRun.scheduler.holding(() => nameStatement(currentRun));
+  const plain = await currentRun.scheduler.withClockHeld(() => nameStatement(currentRun));
   const named = withCallerAndStore(plain, caller, service);
   const { label, kind, tables, databases, branch, fields, scriptCalls, states, plainWrites } = named;
   const access = {
@@ -67,7 +67,7 @@ export async function passStatement(
     ...(plainWrites && { plainWrites }),
   };
   let event: CallEvent = { ...asSent, label, fields, scriptCalls, states, isStatement: true, access, outcome: 'ok' };
-  if (currentRun.isTrying && kind !== 'upkeep') currentRun.lookups.find(service.place);
+  if (currentRun.isTrying && kind !== 'upkeep') currentRun.lookups.noteFound(service.place);
   if (isRecorded) event = (await currentRun.path.pass(messageOf(relayed, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));
   if (mayCommit(relayed, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
@@ -82,7 +82,7 @@ function withCallerAndStore(
   store: InstalledService,
 ): NamedStatement {
   const { call, identity = call, transaction, commit } = named;
-  const withEdge = (name: string) => onEdge(caller.name, store.name, name);
+  const withEdge = (name: string) => placeOnEdge(caller.name, store.name, name);
   return {
     ...named,
     call: withEdge(store.kind === 'redis' ? named.label : call),
@@ -135,7 +135,7 @@ function messageOf(
     const mayMeetBeforeCommit =
       commit !== undefined && event.fault === null && !statement.isInTransaction && !isRoutine;
     if (mayMeetBeforeCommit && currentRun.isTrying && service.kind === 'mysql')
-      currentRun.unseen.push(unseen('unheld-statement', { statement: label }));
+      currentRun.unseen.push(notSeenLine('unheld-statement', { statement: label }));
     const beforeCommit = mayMeetBeforeCommit
       ? () => currentRun.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
       : undefined;
@@ -225,8 +225,8 @@ function faultsFor(
   /** The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes. */
   const isKilledBefore = isOfJob && !isBookkeeping && isDurable(kind, statement.isInTransaction);
   const faults = new Set([
-    ...faultsAt(kind, statement.isInTransaction, isPruned),
-    ...faultsAt(kind, statement.isInTransaction, false).filter(isScheduled),
+    ...faultsAtStatement(kind, statement.isInTransaction, isPruned),
+    ...faultsAtStatement(kind, statement.isInTransaction, false).filter(isScheduled),
     ...(isKilledBefore ? (['kill-before'] as const) : []),
   ]);
   const isConflictLeftOut = statement.isXaVerb === true && !isScheduled('serialization-failure');
@@ -239,7 +239,7 @@ function faultsFor(
 
 /** Whether the command writes a key that the harness reads in order to count an effect. */
 function writesRecord({ spec }: StoreContext, { tables }: NamedStatement): boolean {
-  const queries = countedEffectsOf(spec).map((effect) => routeOf(effect, 'list')?.run);
+  const queries = checkedEffectsOf(spec).map((effect) => routeOf(effect, 'list')?.run);
   const recordWords = wordsOfQuery(queries.join(' '));
   return tables.some((key) => recordWords.has(key.replace(/:.*/, '').toLowerCase()));
 }

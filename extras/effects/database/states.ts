@@ -1,6 +1,6 @@
 /** The literals of a statement are masked, since they may be personal. A word for the state of an order is not, and a report may show it. */
 import type { DatabaseKind } from '../../../conformance/harness/effects-file/flow-schema.ts';
-import { TOKEN } from '../../../conformance/harness/stores/statements.ts';
+import { SQL_TOKEN } from '../../../conformance/harness/stores/statements.ts';
 
 const STATES =
   `aborted accepted active approved authorized available booked canceled cancelled captured charged claimed closed committed
@@ -22,7 +22,7 @@ function isState(literal: string): boolean {
 /** Returns the state literals of a statement in their order, such as `'paid', 'open'`, or undefined if it has none. */
 export function statesIn(text: string, dialect: DatabaseKind): string | undefined {
   /** `SQL_TOKEN` splits SQL into tokens, and its second group is a literal. A literal just after a column such as `password` is never shown. */
-  const states = [...text.matchAll(TOKEN[dialect])].flatMap(({ 2: literal, index }) =>
+  const states = [...text.matchAll(SQL_TOKEN[dialect])].flatMap(({ 2: literal, index }) =>
     literal !== undefined && isState(literal) && !SECRET_COLUMN.test(text.slice(Math.max(0, index - 40), index))
       ? literal
       : [],

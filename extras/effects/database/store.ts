@@ -6,9 +6,9 @@
 import { connect, type Socket } from 'node:net';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import type { Account, Statement } from '../../../conformance/harness/stores/engine.ts';
+import type { DatabaseAccount, Statement } from '../../../conformance/harness/stores/engine.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import type { Entrance } from '../sandbox/topology.ts';
+import type { RelayAddress } from '../sandbox/topology.ts';
 import type { NamedStatement, StoreContext } from './context.ts';
 import { passStatement } from './statement-messages.ts';
 
@@ -73,9 +73,9 @@ export abstract class Store implements InstalledServer {
   /** Returns where the program reaches it. `near` leads to the program, and `far` to the server. */
   protected listen(
     { site: { topology } }: StoreContext,
-    address: Account['address'],
+    address: DatabaseAccount['address'],
     pass: (near: Socket, far: Socket) => Promise<void>,
-  ): Entrance {
+  ): RelayAddress {
     this.isListening = true;
     topology.accept(this.service.name, (near) => {
       const far = connect(address);
@@ -91,7 +91,7 @@ export abstract class Store implements InstalledServer {
       };
       far.once('error', fail).once('connect', () => pass(near, far.off('error', fail)).catch(fail));
     });
-    return topology.entranceOf(this.service.name);
+    return topology.relayAddressOf(this.service.name);
   }
 
   /** Ends the run without a verdict, since the program is not to blame for an unreachable server. */

@@ -4,14 +4,14 @@
  * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
  *    concurrent request, which `action-race.ts` sends; it is called a *rival* if it is sent while a call is held.
  * 3. The program gets time for its background work, which may get faults too. Then the run's follow-up is sent, and the horizon passes.
- * 4. Late calls arrive, `recover` runs, and the books are read.
+ * 4. Late calls arrive, `runRecoverCommand` runs, and the books are read.
  *
  * A *follow-up* is the customer's next action after the fault, such as a refund after `pay`. An *early* one is sent before the program's background work is
  * done. The stored fields `sequels` and `earlySequels` list the possible ones. `faults.within(null, …)` runs work without faults. The search runs many
  * schedules, and the order of the steps here decides the ids of their fault points, which saved failures store.
  */
 
-import { actionsBefore, sequelsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
+import { actionsBefore, followingActionsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import type { Action, EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../conformance/harness/events/events.ts';
@@ -22,22 +22,22 @@ import { accountsOf } from '../check/accounts.ts';
 import { check, type Violation } from '../check/check.ts';
 import { effectsCommittedBy } from '../file/reservations.ts';
 import { stateOf } from '../history/counts.ts';
-import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
+import { clientWaitBefore, isSentDuringPreviousWork } from '../history/gaps.ts';
 import type { RecordsSnapshot } from '../history/history.ts';
 import type { PendingMessage } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { ActionRace } from './action-race.ts';
 import { disturbReservationIfDue } from './before-commit.ts';
 import type { ClientFactory } from './client.ts';
-import { faultsAt, injectClientFault, type OrderStep, type ServerClientFault } from './client-faults.ts';
+import { clientFaultsAt, injectClientFault, type OrderStep, type ServerClientFault } from './client-faults.ts';
 import { type ActionAttempt, ClientPool } from './client-pool.ts';
 import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
-import { POSSIBLE_LOGIN, succeedsWithSetup } from './queries.ts';
+import { POSSIBLE_LOGIN, succeedsUnlessSetupFails } from './queries.ts';
 import { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { ClientSession } from './session.ts';
-import { deliverLateCalls, recover } from './settling.ts';
+import { deliverLateCalls, runRecoverCommand } from './settling.ts';
 
 export class ActionDriver implements Driver {
   private readonly context: RunContext;
@@ -55,8 +55,8 @@ export class ActionDriver implements Driver {
     this.session = new ClientSession(context, clientOf, {
       recorded: () => this.recorded(),
       read: (moment) => this.snapshot(moment),
-      keep: (snapshot) => void this.snapshots.push(snapshot),
-      isKeepingBack: () => this.clients.isBuyerAway,
+      addSnapshot: (snapshot) => void this.snapshots.push(snapshot),
+      isProgramWaitingForHarness: () => this.clients.isReturnPageOutstanding,
       logInAgain: () => this.clients.logInAgain(action, POSSIBLE_LOGIN),
     });
     this.records = new RecordReader(this.session);
@@ -75,12 +75,12 @@ export class ActionDriver implements Driver {
   }
 
   /** Reads one record for the tracer, while a failure is replayed. */
-  sight(record: EffectSpec): Promise<Sighting['values']> {
-    return this.records.sight(record, this.clients.customers);
+  readRecordForTracer(record: EffectSpec): Promise<Sighting['values']> {
+    return this.records.readRecordForTracer(record, this.clients.customers);
   }
 
   /** Is called before each call of the program, and pauses it if a rival is due there. */
-  meet(arrival: PendingMessage): Promise<void> | undefined {
+  pauseForRivalIfDue(arrival: PendingMessage): Promise<void> | undefined {
     return this.clientFault === null ? this.race.holdForRivalIfDue(arrival) : undefined;
   }
 
@@ -91,22 +91,22 @@ export class ActionDriver implements Driver {
     /** One scope covers all of this work, since a delivery that was paused until the response goes on just after it, and must still get its faults. */
     await context.faults.within(scope, async () => {
       if (scope !== null) await this.sendTestedAction();
-      if (!context.isOvertaking) context.races.resumeWorker();
-      await clients.letBuyersReturn();
-      if (context.isSequelEarly) await this.sendEarlyFollowUp();
+      if (!context.defersBackgroundWork) context.races.resumeWorker();
+      await clients.sendReturnPagesAfterPayment();
+      if (context.isFollowUpEarly) await this.sendEarlyFollowUp();
       await this.watchBackgroundWork();
     });
     await deliverLateCalls(context);
-    await recover(context);
+    await runRecoverCommand(context);
     const last = await this.snapshot('end');
     this.snapshots.push(last);
-    this.records.lookUpSums(last);
-    await context.tracer?.look();
+    this.records.reportUncheckedSums(last);
+    await context.tracer?.readRecordNow();
     const outcomes = clients.attempts.map((attempt) => attempt.outcomes);
-    const allowsEarly = this.earlyFollowUps.length > 0 && this.session.mayBeOvertaken(tested, context.events);
+    const allowsEarly = this.earlyFollowUps.length > 0 && this.session.allowsEarlyFollowUp(tested, context.events);
     return {
       ...this.recorded(),
-      ending: JSON.stringify([context.supervisor.restarts, race.points.met?.name, outcomes]),
+      ending: JSON.stringify([context.supervisor.restarts, race.points.dueRequest?.name, outcomes]),
       warnings: [...race.warnings, ...this.stayedPendingWarnings(), ...this.refusedFollowUpWarnings()],
       sequels: this.followUps.map(({ name }) => name),
       earlySequels: allowsEarly ? this.earlyFollowUps.map(({ name }) => name) : [],
@@ -118,22 +118,22 @@ export class ActionDriver implements Driver {
     const { spec, time, provider } = context;
     const hasEarlierRequests = tested.effect.after.length + spec.given.length > 0;
     /** `offerDelay` makes this place a point for the fault `time-passes`, and says whether the schedule has that fault here. */
-    const isPauseDue = hasEarlierRequests && time?.at('request', ['a pause'], tested.effect);
+    const isPauseDue = hasEarlierRequests && time?.offerDelay('request', ['a pause'], tested.effect);
     if (isPauseDue) await race.letCustomerWait();
     const isCommit = effectsCommittedBy(tested.effect, spec).length > 0;
     if (isCommit && (await disturbReservationIfDue(session, tested.effect))) await clients.logInAgain(tested.effect);
     await race.sendBeforeIfDue();
-    if (!clients.begin(tested)) return;
+    if (!clients.markAsSent(tested)) return;
 
     const step: OrderStep = {
       session,
       order: tested,
       verb: 'do',
       first: 'do',
-      undo: clients.overtaking(tested),
-      isIntact: () => this.isIntact(),
+      undo: clients.senderOfEarlyUndo(tested),
+      keepsAcknowledgedEffects: () => this.isIntact(),
     };
-    const faults = faultsAt(step).filter((fault) => fault !== 'repeat' || mayRepeat(tested.effect, spec));
+    const faults = clientFaultsAt(step).filter((fault) => fault !== 'repeat' || mayRepeat(tested.effect, spec));
     this.clientFault = context.faultAt('request', faults) ?? null;
     /**
      * The first try leaves in one of four ways: with a fault of the client, with a concurrent request, just before one, or
@@ -144,16 +144,16 @@ export class ActionDriver implements Driver {
       await session.sendOnce(tested, 'do');
     await race.rivalEnded;
     /** The client now retries until the outcome is clear, and the webhooks are delivered. */
-    await clients.carryOut(tested);
+    await clients.sendAttemptWithRetries(tested);
     /** A rival may also have been sent while a call of a webhook's handler was paused. */
     await race.rivalEnded;
 
-    if (provider.pages.isSlow) {
+    if (provider.pages.isCustomerSlow) {
       await race.letCustomerWait();
-      provider.pages.payLate();
+      provider.pages.payDelayedPages();
     }
-    await race.finishOrFollow();
-    session.deliveries.repeatEarlier();
+    await race.finishOrSendAfterwards();
+    session.deliveries.repeatEarlierWebhooksIfDue();
   }
 
   /** Waits for what a worker, or the server itself, does after the last response. Those calls become fault points too. */
@@ -161,18 +161,18 @@ export class ActionDriver implements Driver {
     const { context, session } = this;
     const { faults, time } = context;
     await this.awaitBackgroundWork();
-    if (context.sequel !== undefined) {
+    if (context.followUpAction !== undefined) {
       /** The fault may be at a job that a timer has yet to begin. */
-      await session.background.awaitPromises();
+      await session.background.awaitPromisedEffects();
       await faults.within(null, () => this.sendFollowUp());
     }
     /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
-    if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
-      await time.crash(() => {});
+    if (context.target !== undefined && time?.offerDelay('answer', ['downtime'], this.tested.effect)) {
+      await time.killAndKeepDown(() => {});
       await context.supervisor.ensureRunning();
     }
-    if (!context.isHurried || (await faults.within(null, () => this.violationsNow())).length > 0) {
-      if (context.isHurried) await context.supervisor.awaitIdle();
+    if (!context.skipsFinalWait || (await faults.within(null, () => this.violationsNow())).length > 0) {
+      if (context.skipsFinalWait) await context.supervisor.awaitIdle();
       await session.background.passHorizon();
       /** A rival may have been sent while a call of a late job was paused. */
       await faults.within(null, () => this.finishRace());
@@ -187,11 +187,11 @@ export class ActionDriver implements Driver {
     const { context, tested, race } = this;
     const { spec, faults, schedule } = context;
     const isAccepted = tested.outcomes.do === 'ok' || tested.isPending === true;
-    const { met } = race.points;
+    const { dueRequest: met } = race.points;
     const isAlone = met === undefined || met.kind === 'copy' || met.kind === 'webhook';
     const hasLeft = schedule.some(({ fault }) => fault === 'never-returns' || fault === 'needs-action');
     if (faults.injectedCount === 0 || !isAccepted || !isAlone || hasLeft) return [];
-    return sequelsOf(tested.effect, spec).filter((action) => !this.isTaken(action) && action.unpaid !== true);
+    return followingActionsOf(tested.effect, spec).filter((action) => !this.isTaken(action) && action.unpaid !== true);
   }
 
   private readonly isTaken = (action: Action): boolean => this.clients.attempts.some(({ effect }) => effect === action);
@@ -199,7 +199,8 @@ export class ActionDriver implements Driver {
   /** The next actions that can follow the background work. */
   private get followUps(): readonly Action[] {
     const { spec, gaps } = this.context;
-    const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || isBeforeEnd(gapBefore(name, gaps));
+    const isTooLateFor = ({ unpaid, name }: Action) =>
+      unpaid === true || isSentDuringPreviousWork(clientWaitBefore(name, gaps));
     return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
   }
 
@@ -213,28 +214,28 @@ export class ActionDriver implements Driver {
 
   private async sendEarlyFollowUp(): Promise<void> {
     const { context, session, clients } = this;
-    await session.background.awaitFault();
-    const followUp = this.earlyFollowUps.find(({ name }) => name === context.sequel);
+    await session.background.awaitScheduledFault();
+    const followUp = this.earlyFollowUps.find(({ name }) => name === context.followUpAction);
     const send = async () => {
       if (followUp === undefined) return;
       if (context.supervisor.restarts > 0) await clients.logInAgain(followUp);
-      if (!(await succeedsWithSetup(clients.prepareFor(clients.first, followUp)))) return;
+      if (!(await succeedsUnlessSetupFails(clients.takePrerequisitesOf(clients.first, followUp)))) return;
       const attempt = clients.newAttempt(clients.first, followUp);
-      if (clients.begin(attempt)) await session.overtake(attempt, 'do');
-      await clients.carryOut(attempt);
+      if (clients.markAsSent(attempt)) await session.sendBeforeBackgroundWork(attempt, 'do');
+      await clients.sendAttemptWithRetries(attempt);
     };
     await context.faults.within(null, () => context.log.recordingStatements(send));
-    context.endOvertaking();
+    context.resumeBackgroundWork();
   }
 
   private async sendFollowUp(): Promise<void> {
     const { context, clients } = this;
-    const followUp = this.followUps.find(({ name }) => name === context.sequel);
+    const followUp = this.followUps.find(({ name }) => name === context.followUpAction);
     if (followUp === undefined || !(await this.isTestedActionDone())) return;
     if (context.supervisor.restarts > 0) await clients.logInAgain(followUp);
-    if (!(await succeedsWithSetup(clients.prepareFor(clients.first, followUp)))) return;
+    if (!(await succeedsUnlessSetupFails(clients.takePrerequisitesOf(clients.first, followUp)))) return;
     await clients.takeUntestedAction(clients.first, followUp, 'in time');
-    await clients.letBuyersReturn();
+    await clients.sendReturnPagesAfterPayment();
     await this.awaitBackgroundWork();
   }
 
@@ -254,12 +255,14 @@ export class ActionDriver implements Driver {
   /** Warns if the follow-up was refused. A refusal is truthful, so it breaks no rule, but the order may be stuck. */
   private refusedFollowUpWarnings(): readonly Remark[] {
     const { context, clients, tested } = this;
-    const { effect: followUp, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
-    const shouldSucceed = followUp?.after.includes(tested.effect.name) && followUp.atMost !== 0 && !context.isClientLate;
+    const { effect: followUp, outcomes } =
+      clients.attempts.find(({ effect }) => effect.name === context.followUpAction) ?? {};
+    const shouldSucceed =
+      followUp?.after.includes(tested.effect.name) && followUp.atMost !== 0 && !context.isClientLate;
     const isStuck = shouldSucceed && tested.outcomes.do === 'ok' && outcomes?.do === 'refused';
-    if (!isStuck || context.isSequelEarly) return [];
-    const text = `${tested.effect.name} had succeeded, and then ${context.sequel} was refused, unlike without faults`;
-    return [remark('next-action-refused', text, { subject: context.sequel })];
+    if (!isStuck || context.isFollowUpEarly) return [];
+    const text = `${tested.effect.name} had succeeded, and then ${context.followUpAction} was refused, unlike without faults`;
+    return [remark('next-action-refused', text, { subject: context.followUpAction })];
   }
 
   /**
@@ -269,24 +272,24 @@ export class ActionDriver implements Driver {
   private async awaitBackgroundWork(): Promise<void> {
     const { context, session, clients, race } = this;
     do {
-      if (race.unfinished !== undefined) {
-        await clients.carryOut(race.unfinished);
+      if (race.unfinishedRequest !== undefined) {
+        await clients.sendAttemptWithRetries(race.unfinishedRequest);
         /** The rival may have been the checkout of another buyer. */
-        await clients.letBuyersReturn();
+        await clients.sendReturnPagesAfterPayment();
       }
-      clients.acting = clients.customers;
+      clients.activeCustomers = clients.customers;
       await session.deliveries.drain();
       await session.awaitWorker();
-      const hasSettled = context.isHurried || hasWorker(context.spec);
+      const hasSettled = context.skipsFinalWait || hasWorker(context.spec);
       await (hasSettled ? context.supervisor.ensureRunning() : context.supervisor.awaitIdle());
       await race.rivalEnded;
-    } while (race.unfinished !== undefined);
+    } while (race.unfinishedRequest !== undefined);
   }
 
   private async finishRace(): Promise<void> {
     const { race, session } = this;
     await race.rivalEnded;
-    if (race.unfinished === undefined) return;
+    if (race.unfinishedRequest === undefined) return;
     await this.awaitBackgroundWork();
     await session.background.passNearHorizon();
   }
@@ -301,7 +304,8 @@ export class ActionDriver implements Driver {
   private async violationsNow(): Promise<readonly Violation[]> {
     const { context } = this;
     const recorded = await this.recordedWithReading();
-    return check(context.spec, context.history(recorded, await context.deployment.hasPrepared())).violations;
+    return check(context.spec, context.history(recorded, await context.deployment.hasUndecidedTransaction()))
+      .violations;
   }
 
   private async recordedWithReading(): Promise<ClientHistory> {
@@ -327,7 +331,7 @@ export class ActionDriver implements Driver {
   private stayedPendingWarnings(): readonly Remark[] {
     const { spec, time, events } = this.context;
     const { effect: action, isPending } = this.tested;
-    if (time?.wait !== 'a pause' || isPending !== true) return [];
+    if (time?.injectedDelay !== 'a pause' || isPending !== true) return [];
     const wasCalled = (name: string) => callsIn(events).some(({ effect }) => effect === name);
     return spec.effects
       .filter(({ name }) => action.claims.has(name) && !wasCalled(name))

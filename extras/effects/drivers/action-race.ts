@@ -19,15 +19,15 @@ import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetim
 import { type Action, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { jobsOf } from '../clock/jobs.ts';
+import { scheduledJobsOf } from '../clock/jobs.ts';
 import { statementAt } from '../history/points.ts';
 import type { PendingMessage } from '../messages/message.ts';
 import { sendTogether } from './client-faults.ts';
 import type { ActionAttempt, ClientPool } from './client-pool.ts';
 import { type ConcurrentRequest, isSentByClient } from './concurrent-requests.ts';
 import type { Customer } from './customer.ts';
-import { WEBHOOK } from './deliveries.ts';
-import { succeedsWithSetup } from './queries.ts';
+import { WEBHOOK_REQUEST_NAME } from './deliveries.ts';
+import { succeedsUnlessSetupFails } from './queries.ts';
 import { RacePoints } from './race-points.ts';
 import { RivalHold } from './rival-hold.ts';
 import type { RunContext } from './run-context.ts';
@@ -55,13 +55,13 @@ export class ActionRace {
   }
 
   /** The concurrent request, if it has been sent and the client is not through with it. */
-  get unfinished(): ActionAttempt | undefined {
+  get unfinishedRequest(): ActionAttempt | undefined {
     const { second } = this;
     return second?.began !== undefined && second.ended === undefined ? second : undefined;
   }
 
   get warnings(): readonly Remark[] {
-    const { met, planned } = this.points;
+    const { dueRequest: met, planned } = this.points;
     /** Two customers often cannot both get as far as two different actions, as when there is one seat. */
     const neverSent = met !== undefined && !this.wasSent(planned) && !this.points.isWithOtherAction;
     return [
@@ -85,9 +85,11 @@ export class ActionRace {
     const isOfOtherCustomer = planned?.kind === 'other customer';
     const other = await clients.setUpCustomers(isOfOtherCustomer);
     /** If the late webhooks are those of an action that the tested one needs anyway, they are withheld on the way to it. */
-    const isLateOnTheWay = planned?.isLate && actionsBefore(tested.effect, this.context.spec).includes(planned.action);
-    if (isLateOnTheWay) return succeedsWithSetup(clients.prepareFor(clients.first, tested.effect, planned.action));
-    if (!(await clients.prepareFor(clients.first, tested.effect))) return false;
+    const isLateOnTheWay =
+      planned?.isLateWebhook && actionsBefore(tested.effect, this.context.spec).includes(planned.action);
+    if (isLateOnTheWay)
+      return succeedsUnlessSetupFails(clients.takePrerequisitesOf(clients.first, tested.effect, planned.action));
+    if (!(await clients.takePrerequisitesOf(clients.first, tested.effect))) return false;
 
     const customer = isOfOtherCustomer ? other : clients.first;
     if (planned === undefined || planned.kind === 'payment' || customer === undefined || isBeforeRequest) return true;
@@ -98,15 +100,15 @@ export class ActionRace {
     /** A next action needs the tested one, so its prerequisites are taken only when it is sent. */
     const isReady = planned.kind === 'next' || (await this.prepareSecond(customer, planned.action));
     if (!isReady) return true;
-    if (planned.isLate) await clients.takeUntestedAction(customer, planned.action, 'late');
+    if (planned.isLateWebhook) await clients.takeUntestedAction(customer, planned.action, 'late');
     else this.second = this.newSecond(customer, planned.action);
     return true;
   }
 
   /** The program may refuse a step that only the other action needs, since the first customer has taken what that step asks for. */
   private prepareSecond(customer: Customer, action: Action): Promise<boolean> {
-    const prepared = this.clients.prepareFor(customer, action);
-    return this.points.isWithOtherAction ? succeedsWithSetup(prepared) : prepared;
+    const prepared = this.clients.takePrerequisitesOf(customer, action);
+    return this.points.isWithOtherAction ? succeedsUnlessSetupFails(prepared) : prepared;
   }
 
   private newSecond(customer: Customer, action: Action): ActionAttempt {
@@ -123,10 +125,10 @@ export class ActionRace {
     const { clients, context, tested } = this;
     const { planned } = this.points;
     const [, other] = clients.customers;
-    if (planned?.kind !== 'other customer' || planned.isLate || other === undefined) return;
+    if (planned?.kind !== 'other customer' || planned.isLateWebhook || other === undefined) return;
     tested.meetsOtherAction = true;
     const isReady = await context.faults.within(null, () =>
-      succeedsWithSetup(clients.prepareAgainFor(other, planned.action)),
+      succeedsUnlessSetupFails(clients.retryPrerequisitesOf(other, planned.action)),
     );
     if (isReady) this.second = this.newSecond(other, planned.action);
   }
@@ -134,7 +136,9 @@ export class ActionRace {
   /** Injects the fault `time-passes` between two requests. The customers then log in again, since a login may have expired. */
   async letCustomerWait(): Promise<void> {
     const { context, session } = this;
-    await context.time?.jump('lets the customer wait', this.longestDelayMs, { atRest: session.deliveries.tend });
+    await context.time?.jump('lets the customer wait', this.longestDelayMs, {
+      atRest: session.deliveries.ensureRunningAndDeliver,
+    });
     await this.clients.logInAgain(this.tested.effect);
   }
 
@@ -148,16 +152,20 @@ export class ActionRace {
     if (planned === undefined || !points.isBeforeRequest || !points.isDue('request', 'together')) return;
     const customer = clients.customers[planned.kind === 'other customer' ? 1 : 0];
     await this.letCustomerWait();
-    if (customer === undefined || !(await succeedsWithSetup(clients.prepareFor(customer, planned.action)))) return;
+    if (
+      customer === undefined ||
+      !(await succeedsUnlessSetupFails(clients.takePrerequisitesOf(customer, planned.action)))
+    )
+      return;
     this.second = this.newSecond(customer, planned.action);
-    await clients.carryOut(this.second);
+    await clients.sendAttemptWithRetries(this.second);
   }
 
   /** Returns whether it has sent both requests. */
   async sendTogetherIfDue(): Promise<boolean> {
     const { clients, tested, second } = this;
-    if (!this.points.isDue('request', 'together') || second === undefined || !clients.begin(second)) return false;
-    clients.acting = [clients.first, second.customer];
+    if (!this.points.isDue('request', 'together') || second === undefined || !clients.markAsSent(second)) return false;
+    clients.activeCustomers = [clients.first, second.customer];
     await sendTogether(this.session, [
       [tested, 'do'],
       [second, 'do'],
@@ -169,7 +177,7 @@ export class ActionRace {
   async sendWhilePendingIfDue(): Promise<boolean> {
     const { context, session, tested, points } = this;
     if (!points.isDueWhilePending()) return false;
-    context.log.noteInjection('rival', `it sends ${points.met?.name} while the job is pending`);
+    context.log.noteInjection('rival', `it sends ${points.dueRequest?.name} while the job is pending`);
     context.races.pauseWorker();
     const outcome = await session.sendOnce(tested, 'do');
     if (outcome === 'ok' || tested.isPending === true) {
@@ -185,35 +193,35 @@ export class ActionRace {
   holdForRivalIfDue(arrival: PendingMessage): Promise<void> | undefined {
     const { context, points } = this;
     const { place, label } = arrival;
-    if (points.met !== undefined || this.tested.began === undefined) return undefined;
+    if (points.dueRequest !== undefined || this.tested.began === undefined) return undefined;
     /** A run with `preparedRequestName` only collects the points for that request. If it could not be prepared, it must not get any. */
-    const isUnprepared = this.second === undefined && !points.planned?.isLate;
-    if (context.beside !== undefined && isUnprepared) return undefined;
-    if (context.beside !== undefined && context.isFaultless) return this.tryCancel(arrival);
+    const isUnprepared = this.second === undefined && !points.planned?.isLateWebhook;
+    if (context.preparedRequestName !== undefined && isUnprepared) return undefined;
+    if (context.preparedRequestName !== undefined && context.isFaultless) return this.tryCancel(arrival);
     if (context.faults.isRetry('rival', place) || !points.isDue(place, 'rival', label)) return undefined;
     const run = () => (points.isAfterDelay ? this.runRivalAfterDelay(arrival) : this.runRival(arrival));
-    return this.isOfJob(arrival) ? context.races.racing(run) : run();
+    return this.isOfJob(arrival) ? context.races.runAsForcedRace(run) : run();
   }
 
   /** After the tested action: finishes a concurrent request that was sent, or sends the one that is to follow. */
-  async finishOrFollow(): Promise<void> {
+  async finishOrSendAfterwards(): Promise<void> {
     const { clients, points, second, tested } = this;
     /** A copy shares the tested attempt, which has begun in any case. So only `dueRequest` shows that the copy was sent. */
-    const wasSent = second?.began !== undefined && (second !== tested || points.met !== undefined);
-    if (wasSent) return clients.carryOut(second);
+    const wasSent = second?.began !== undefined && (second !== tested || points.dueRequest !== undefined);
+    if (wasSent) return clients.sendAttemptWithRetries(second);
     if (!points.isDue('answer', 'followed')) return;
     if (points.isAfterDelay) await this.letCustomerWait();
     if (second === tested) await this.session.sendOnce(tested, 'do');
     if (second === undefined) await this.prepareOtherCustomerAgain();
-    if (this.second !== undefined) await clients.carryOut(this.second);
-    else if (points.planned?.kind === 'payment') this.context.provider.pages.payLate();
+    if (this.second !== undefined) await clients.sendAttemptWithRetries(this.second);
+    else if (points.planned?.kind === 'payment') this.context.provider.pages.payDelayedPages();
   }
 
   /** Finds out whether a cancel is accepted at any call. At the first ones, there may be nothing to cancel yet. */
   private async tryCancel(arrival: PendingMessage): Promise<void> {
     const { second, points } = this;
     const isAccepted = second?.outcomes.do === 'ok' || second?.isPending === true;
-    if (isAccepted || this.isCancelOpen || points.planned === undefined || !points.canMeet(points.planned)) return;
+    if (isAccepted || this.isCancelOpen || points.planned === undefined || !points.canBeSentNow(points.planned)) return;
     delete second?.outcomes.do;
     this.isCancelOpen = true;
     await this.runRival(arrival);
@@ -239,7 +247,7 @@ export class ActionRace {
   private async runRivalAfterDelay(arrival: PendingMessage): Promise<void> {
     const { place, label, isGone } = arrival;
     const { time, spec } = this.context;
-    const hasJobs = jobsOf(spec).length > 0 || hasWorker(spec);
+    const hasJobs = scheduledJobsOf(spec).length > 0 || hasWorker(spec);
     const isDelayedTwice = hasJobs && statementAt(place)?.isSql === true;
     const mostMs = isDelayedTwice ? retryWindowOf(spec) / 2 : this.longestDelayMs;
     await time?.hold(label, isGone, mostMs);
@@ -255,10 +263,15 @@ export class ActionRace {
     if (sent === undefined) return;
     const ended = sent.catch(() => {});
     this.rivalEnded = ended;
-    const isOver = await this.hold.until(context, ended, this.second?.effect.name ?? WEBHOOK, arrival.label);
+    const isOver = await this.hold.pauseUntilRivalEnds(
+      context,
+      ended,
+      this.second?.effect.name ?? WEBHOOK_REQUEST_NAME,
+      arrival.label,
+    );
     /** The rival may have queued a job of its own. */
     if (isOver && this.isOfJob(arrival)) await context.races.letOtherConsumersGoOn();
-    clients.acting = isOver ? [clients.first] : clients.customers;
+    clients.activeCustomers = isOver ? [clients.first] : clients.customers;
   }
 
   /**
@@ -272,31 +285,33 @@ export class ActionRace {
     if (tested.outcomes.do !== 'ok' && tested.isPending !== true) return;
     const cancelsJob =
       tested.isPending === true && planned?.kind === 'own' && undoesAction(planned.action, tested.effect);
-    tested.isLeft = planned?.kind === 'next' || (cancelsJob && mayQueueJob(tested.effect, this.context.spec));
-    if (tested.outcomes.do === 'ok' || tested.isLeft) tested.ended ??= preciseTime();
+    tested.hasClientMovedOn = planned?.kind === 'next' || (cancelsJob && mayQueueJob(tested.effect, this.context.spec));
+    if (tested.outcomes.do === 'ok' || tested.hasClientMovedOn) tested.ended ??= preciseTime();
   }
 
   /** Returns a promise of the rival's response; undefined if the rival cannot be sent. */
   private sendRival(): Promise<unknown> | undefined {
     const { session, clients, second } = this;
     const { deliveries } = session;
-    const { met, planned } = this.points;
-    if (met?.kind === 'webhook') return deliveries.repeatOpen();
+    const { dueRequest: met, planned } = this.points;
+    if (met?.kind === 'webhook') return deliveries.duplicateWebhookInProgress();
     if (planned?.kind === 'payment') {
-      const paid = deliveries.withhold(async () => this.context.provider.pages.payLate());
+      const paid = deliveries.withhold(async () => this.context.provider.pages.payDelayedPages());
       return paid.then(() => deliveries.deliverWithheld());
     }
-    if (planned?.isLate) {
-      clients.acting = clients.customers.slice(-1);
+    if (planned?.isLateWebhook) {
+      clients.activeCustomers = clients.customers.slice(-1);
       return deliveries.deliverWithheld();
     }
     if (second === undefined) return undefined;
     if (planned?.kind === 'next') second.isEarly = true;
-    const send = () => (clients.begin(second) ? session.sendOnce(second, 'do') : undefined);
+    const send = () => (clients.markAsSent(second) ? session.sendOnce(second, 'do') : undefined);
     /**
      * The steps of a next action may need what the held call is about to write. Then it is not sent, and the program is not
      * blamed.
      */
-    return planned?.kind === 'next' ? clients.prepareAtOnceFor(second.customer, second.effect).then(send) : send();
+    return planned?.kind === 'next'
+      ? clients.takePrerequisitesAtOnce(second.customer, second.effect).then(send)
+      : send();
   }
 }

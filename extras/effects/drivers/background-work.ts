@@ -11,24 +11,24 @@
  */
 
 import { horizonOf, nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { type Grain, lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
+import { type ClockStepSize, durationAsText } from '../../../conformance/harness/effects-file/lengths.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { isUnfinished, mayBeRepairedLater, type Violation } from '../check/check.ts';
-import { isQueued } from '../check/queued-jobs.ts';
-import { jobsOf } from '../clock/jobs.ts';
-import { Turns } from '../clock/turns.ts';
+import { mayBeRepairedLater, mayBeWorkInProgress, type Violation } from '../check/check.ts';
+import { latestOperationOnlyQueues } from '../check/queued-jobs.ts';
+import { scheduledJobsOf } from '../clock/jobs.ts';
+import { WorkTurnCounter } from '../clock/turns.ts';
 import type { WaitOptions, WaitProgress } from '../clock/wait-progress.ts';
 import { repairTimeOf } from '../file/queries.ts';
-import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
+import { clientWaitBefore, isSentDuringPreviousWork } from '../history/gaps.ts';
 import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
 import { PermanentFailureWatch } from './permanent-failure.ts';
-import { type DriverObserver, readMidway, violationsAt, violationsWithoutRecords } from './readings.ts';
+import { type DriverObserver, readRecordsDuringRun, violationsAt, violationsWithoutRecords } from './readings.ts';
 import { RecordWatch } from './record-watch.ts';
 import type { RunContext } from './run-context.ts';
 import { deliverLateCalls } from './settling.ts';
-import { settle } from './short-waits.ts';
+import { waitUntilOnlyPolling } from './short-waits.ts';
 
 /**
  * In real time, a file that `finality learn` has drafted may be wrong about an effect. So the wait is this short, unless a response has announced a
@@ -55,60 +55,62 @@ export class BackgroundWork {
   }
 
   /** Waits until the effects that were promised are there, and the program has settled. Its calls get faults meanwhile. */
-  async awaitPromises(): Promise<void> {
+  async awaitPromisedEffects(): Promise<void> {
     const { context } = this;
-    if (context.isOvertaking) return;
+    if (context.defersBackgroundWork) return;
     context.races.resumeWorker();
     context.provider.pages.letCustomersPay();
     const hasNothingHappened = this.progress + context.supervisor.restarts === this.awaitedProgress;
     if (hasNothingHappened) return;
-    await this.awaitEndOf(isUnfinished, () => this.timeoutMs);
+    await this.awaitEndOf(mayBeWorkInProgress, () => this.timeoutMs);
     this.awaitedProgress =
-      this.observer.isKeepingBack() || context.isOvertaking ? -1 : this.progress + context.supervisor.restarts;
+      this.observer.isProgramWaitingForHarness() || context.defersBackgroundWork
+        ? -1
+        : this.progress + context.supervisor.restarts;
   }
 
   /** Lets the client wait for as many turns as `context.gaps` says, before a request of this action or resource. */
-  async awaitGap(name: string): Promise<void> {
+  async waitBeforeRequest(name: string): Promise<void> {
     const { context, observer } = this;
-    const gap = gapBefore(name, context.gaps);
-    if (gap === 0 || isBeforeEnd(gap) || context.isOvertaking) return;
-    const turns = new Turns(context.deployment.dir);
+    const gap = clientWaitBefore(name, context.gaps);
+    if (gap === 0 || isSentDuringPreviousWork(gap) || context.defersBackgroundWork) return;
+    const turns = new WorkTurnCounter(context.deployment.dir);
     const isOver = () => gap !== 'last' && turns.count >= gap;
     const atRest = async (waitProgress: WaitProgress) => {
       turns.hasEnded(waitProgress);
-      await observer.tend();
+      await observer.ensureRunningAndDeliver();
     };
     /** A hold may expire in the gap, and this reading shows whether it was there. */
-    const reading = await readMidway(context, observer);
-    if (!(reading instanceof CouldNotRun)) observer.keep({ ...reading, moment: 'before-clock' });
+    const reading = await readRecordsDuringRun(context, observer);
+    if (!(reading instanceof CouldNotRun)) observer.addSnapshot({ ...reading, moment: 'before-clock' });
     turns.ignoreFilesSoFar();
     await this.advance({ mostMs: this.longestGapMs, atRest, isOver }, { awaitsJob: true });
     if (gap !== 'last' && !isOver()) context.isGapTooLong = true;
-    await settle(context);
+    await waitUntilOnlyPolling(context);
   }
 
   /** Waits for the fault of the schedule, which may be at a job that a timer has yet to begin. */
-  async awaitFault(): Promise<void> {
+  async awaitScheduledFault(): Promise<void> {
     const { faults } = this.context;
     await this.advance({ mostMs: this.longestGapMs, isOver: () => faults.injectedCount > 0 }, { awaitsJob: true });
   }
 
   /** A step of `given` may begin a saga of its own, as when a new customer gets an account at another service. */
-  async awaitSteps(): Promise<void> {
+  async awaitWorkOfSetup(): Promise<void> {
     const { spec, scheduler, deployment } = this.context;
     if (spec.given.length === 0) return;
-    const mayGoOnLater = scheduler.isVirtual && deployment.routine.size > 0;
+    const mayGoOnLater = scheduler.isVirtual && deployment.routineCalls.size > 0;
     const calmMs = mayGoOnLater ? repairTimeOf(spec) : spec.limits.settleMs;
-    await this.advance({ calmMs, mostMs: nearHorizonOf(spec) });
+    await this.advance({ endsAfterQuietMs: calmMs, mostMs: nearHorizonOf(spec) });
   }
 
   /** Lets the client's long pause before a retry pass. */
   async letTimePass(ms: number): Promise<void> {
     const { context, observer } = this;
     const { time, scheduler, watchdog } = context;
-    const hooks = { atRest: () => observer.tend(), grain: this.grainFor(false) };
-    if (context.isOvertaking) context.endOvertaking();
-    watchdog.stopWatching();
+    const hooks = { atRest: () => observer.ensureRunningAndDeliver(), grain: this.grainFor(false) };
+    if (context.defersBackgroundWork) context.resumeBackgroundWork();
+    watchdog.stopTimeLimit();
     await context.inBackground<unknown>(() =>
       time === undefined ? scheduler.advance({ ...hooks, mostMs: ms, shown: 'always' }) : time.pass(ms, hooks),
     );
@@ -127,13 +129,13 @@ export class BackgroundWork {
     } else {
       await deliverLateCalls(context);
       /** This reading tells what a restart has changed from what the timers will change. */
-      await context.tracer?.step();
+      await context.tracer?.readRecordIfSafe();
       const watch = new RecordWatch(context, this.observer);
-      context.watchdog.stopWatching();
+      context.watchdog.stopTimeLimit();
       await context.inBackground(() =>
-        time.finish(horizonOf(spec), { ...this.hooksOf(watch), grain: this.grainFor(false) }),
+        time.passHorizonWithJobs(horizonOf(spec), { ...this.hooksOf(watch), grain: this.grainFor(false) }),
       );
-      await context.faults.within(null, () => settle(context));
+      await context.faults.within(null, () => waitUntilOnlyPolling(context));
     }
     /** The horizon may end in the middle of a periodic job. So a run that is to confirm a failure lets such a job end. */
     if (context.scheduler.isVirtual && context.grain !== 'coarse')
@@ -156,7 +158,7 @@ export class BackgroundWork {
     return {
       nextStopMs: () => watch.dueAtMs,
       atRest: async (waitProgress) => {
-        await this.observer.tend();
+        await this.observer.ensureRunningAndDeliver();
         await watch.atRest(waitProgress);
         await this.permanentFailure.atRest();
       },
@@ -171,12 +173,12 @@ export class BackgroundWork {
     const { context, observer } = this;
     const { spec, events, faults, schedule } = context;
     const { repairMs, runMs } = spec.limits;
-    const atRest = () => observer.tend();
+    const atRest = () => observer.ensureRunningAndDeliver();
     const background = () => callsIn(events).filter(({ phase }) => phase === 'background');
     const awaitsFirstJob = () =>
       context.isFaultless &&
       hasWorker(spec) &&
-      isQueued(context.history(observer.recorded())) &&
+      latestOperationOnlyQueues(context.history(observer.recorded())) &&
       firstJobCallIn(events) === undefined;
     const awaitsFault = () => faults.injectedCount === 0 && schedule.length > 0;
     if (!this.hasWaitedInVain && (awaitsFirstJob() || awaitsFault())) {
@@ -185,7 +187,7 @@ export class BackgroundWork {
         atRest,
         isOver: () => !awaitsFirstJob() && !awaitsFault(),
       });
-      await settle(context);
+      await waitUntilOnlyPolling(context);
     }
     if (this.hasWaitedInVain) return;
     if (hasFaultAtWorker(events) || background().some(({ fault }) => fault !== null))
@@ -193,24 +195,24 @@ export class BackgroundWork {
     else if (context.root?.hasBackground === true) {
       /** A sum is balanced before its saga has begun too, so that gets twice the time that it took to begin without faults. */
       const calmMs = spec.limits.settleMs + 2 * (context.root.jobTimes?.pickupMs ?? 0);
-      await this.advance({ mostMs: repairMs, calmMs, atRest });
+      await this.advance({ mostMs: repairMs, endsAfterQuietMs: calmMs, atRest });
     }
     /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
     const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
-    if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.timeoutMs);
+    if (mayHaveTimer) await this.awaitEndOf(mayBeWorkInProgress, () => this.timeoutMs);
     if (!this.hasWaitedInVain) await this.awaitEndOf(mayBeRepairedLater, () => repairMs);
   }
 
   /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */
   private async awaitEndOf(isAwaited: (violation: Violation) => boolean, timeoutMs: () => number): Promise<void> {
-    await settle(this.context);
+    await waitUntilOnlyPolling(this.context);
     for (let progress = -1; progress < this.progress;) {
       const waited = await this.advanceWhile(isAwaited, timeoutMs);
       this.hasWaitedInVain = waited === 'in vain';
       if (waited === 'in vain') this.noteWaitInVain(timeoutMs());
       if (waited !== 'until it was repaired') return;
       progress = this.progress;
-      await settle(this.context);
+      await waitUntilOnlyPolling(this.context);
     }
   }
 
@@ -223,15 +225,17 @@ export class BackgroundWork {
     timeoutMs: () => number,
   ): Promise<'not at all' | 'until it was repaired' | 'in vain'> {
     const { context, observer } = this;
-    let isBehind = await context.inBackground(() => observer.tend().then(() => this.isBehind(isAwaited)));
+    let isBehind = await context.inBackground(() =>
+      observer.ensureRunningAndDeliver().then(() => this.isBehind(isAwaited)),
+    );
     if (!isBehind) return 'not at all';
     for (let progress = -1; isBehind && progress < this.progress;) {
       progress = this.progress;
-      const turns = new Turns(context.deployment.dir);
+      const turns = new WorkTurnCounter(context.deployment.dir);
       /** A change in the program's memory makes no turn, so the records are also read whenever the time has doubled. */
       let readAtMs = context.spec.limits.settleMs;
       const atRest = async (waitProgress: WaitProgress) => {
-        await observer.tend();
+        await observer.ensureRunningAndDeliver();
         const hasChanged = turns.hasEnded(waitProgress) || this.progress > progress;
         if (!hasChanged && waitProgress.passedMs < Math.min(readAtMs, waitProgress.wait.mostMs)) return;
         readAtMs = 2 * waitProgress.passedMs + 1;
@@ -247,14 +251,14 @@ export class BackgroundWork {
   /** Whether the checker finds an awaited violation at this moment, and waiting may still help. */
   private async isBehind(isAwaited: (violation: Violation) => boolean): Promise<boolean> {
     const { context, observer } = this;
-    if (observer.isKeepingBack() || context.isOvertaking) return false;
+    if (observer.isProgramWaitingForHarness() || context.defersBackgroundWork) return false;
     const awaitsSums = isAwaited === mayBeRepairedLater && context.spec.always.some(({ terms }) => terms !== undefined);
-    const reading = await readMidway(context, observer, awaitsSums ? 'end' : 'idle');
+    const reading = await readRecordsDuringRun(context, observer, awaitsSums ? 'end' : 'idle');
     if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
-    observer.keep({ ...reading, moment: 'before-clock' });
+    observer.addSnapshot({ ...reading, moment: 'before-clock' });
     /** Without a worker, `pending` may promise nothing after a fault. Until then it does, since nothing else can stop the work. */
     const countsPendingAsDone = !hasWorker(context.spec) && context.faults.injectedCount === 0;
-    const hasPrepared = await context.deployment.hasPrepared();
+    const hasPrepared = await context.deployment.hasUndecidedTransaction();
     const violations = violationsAt(reading, context, observer, { countsPendingAsDone, hasPrepared });
     return violations.some(isAwaited) && !violations.some(isFinal);
   }
@@ -263,7 +267,7 @@ export class BackgroundWork {
    * Returns the size of the clock's steps. A job may need many wakes of its process, and a race is timed by when the job began, so the steps for a
    * job are not coarse.
    */
-  private grainFor(awaitsJob: boolean): Grain {
+  private grainFor(awaitsJob: boolean): ClockStepSize {
     const { grain, spec } = this.context;
     return grain === 'coarse' && (awaitsJob || hasWorker(spec)) ? 'medium' : grain;
   }
@@ -273,7 +277,7 @@ export class BackgroundWork {
     const { context } = this;
     const grain = this.grainFor(awaitsJob);
     const shown = context.time === undefined ? 'before news' : 'always';
-    context.watchdog.stopWatching();
+    context.watchdog.stopTimeLimit();
     await context.inBackground(() => context.scheduler.advance({ ...wait, grain, shown }));
     context.watchdog.throwIfHalted();
   }
@@ -282,12 +286,13 @@ export class BackgroundWork {
   private get timeoutMs(): number {
     const { spec, time, faults, scheduler } = this.context;
     if (!scheduler.isVirtual) {
-      const mayBeWrongGuess = spec.isDraft === true && !isQueued(this.context.history(this.observer.recorded()));
+      const mayBeWrongGuess =
+        spec.isDraft === true && !latestOperationOnlyQueues(this.context.history(this.observer.recorded()));
       return mayBeWrongGuess ? TIMEOUT_WITH_DRAFT_FILE_MS : Math.max(spec.limits.repairMs, spec.limits.runMs);
     }
     if (time === undefined) return horizonOf(spec);
     /** The scheduled jobs run only in the horizon of `clock`. They must not miss their scheduled time, and no key may expire before. */
-    if (jobsOf(spec).length > 0) return spec.limits.repairMs;
+    if (scheduledJobsOf(spec).length > 0) return spec.limits.repairMs;
     return faults.injectedCount === 0 ? horizonOf(spec) : nearHorizonOf(spec);
   }
 
@@ -298,12 +303,12 @@ export class BackgroundWork {
 
   private get faultCount(): number {
     const { log, faults } = this.context;
-    return faults.injectedCount + callsIn(log.landmarks).filter(isFault).length;
+    return faults.injectedCount + callsIn(log.significantEvents).filter(isFault).length;
   }
 
   /** Grows with each fault and each request, and when an effect of an order gets a new state at its provider. */
   private get progress(): number {
-    const { landmarks } = this.context.log;
+    const { significantEvents: landmarks } = this.context.log;
     const states = new Set(landmarks.flatMap(changesIn).map(({ effect, subject, to }) => `${effect} ${subject} ${to}`));
     const requests = callsIn(landmarks).filter(({ to }) => to === PROGRAM);
     return this.faultCount + states.size + requests.length;
@@ -318,7 +323,7 @@ export class BackgroundWork {
       type: 'note',
       kind: 'other',
       party: CLIENT,
-      text: `waits ${lengthText(ms)} for a repair`,
+      text: `waits ${durationAsText(ms)} for a repair`,
       isEndOfWait: true,
     });
   }

@@ -3,7 +3,7 @@
  * the client waits for almost as long as the reservation must last. A fault is *due* if the schedule has it at this point, which `context.faultAt`
  * and `time.offerDelay` ask. Each such question makes a fault point.
  */
-import { allowed, type EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, faultsNotExcluded } from '../../../conformance/harness/effects-file/spec.ts';
 import { reservationLifetimeOf } from '../file/reservations.ts';
 import { BEFORE_COMMIT } from '../history/points.ts';
 import type { ClientSession } from './session.ts';
@@ -18,14 +18,14 @@ export async function disturbReservationIfDue(session: ClientSession, effect: Ef
   if (faults.injectedCount > 0) return false;
 
   /** The fault `restart` at the prepare repeats that request, which would make a forgotten reservation anew. */
-  if (session.canKill && context.faultAt(BEFORE_COMMIT, allowed(['restart'], spec, effect)) !== undefined) {
+  if (session.canKill && context.faultAt(BEFORE_COMMIT, faultsNotExcluded(['restart'], spec, effect)) !== undefined) {
     context.log.noteInjection('restart', 'the server is killed and started again before the commit');
     await context.supervisor.kill();
     await context.supervisor.ensureRunning();
     return true;
   }
 
-  if (time?.at(BEFORE_COMMIT, ['a slow commit'], effect) === undefined) return false;
+  if (time?.offerDelay(BEFORE_COMMIT, ['a slow commit'], effect) === undefined) return false;
   await waitWithinReservation(session);
   return true;
 }
@@ -35,5 +35,5 @@ export async function waitWithinReservation({ context: { spec, time }, deliverie
   if (time === undefined) return;
   const ms = Math.min(time.length, Math.floor(SHARE_OF_LIFETIME * reservationLifetimeOf(spec)));
   /** The callback runs whenever the program is idle during the wait. */
-  await time.jumpBy(ms, 'lets the client wait', { atRest: deliveries.tend });
+  await time.jumpBy(ms, 'lets the client wait', { atRest: deliveries.ensureRunningAndDeliver });
 }

@@ -9,21 +9,21 @@
  */
 
 import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
-import { type Action, allowed, isCreating } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, faultsNotExcluded, isCreating } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, changesIn, type EffectState } from '../../../conformance/harness/events/events.ts';
 import type { MockCall, MockRequest } from '../../../conformance/harness/mocks/request.ts';
-import { type Resource, wordOf } from '../../../conformance/harness/mocks/resource.ts';
+import { fileWordOfState, type Resource } from '../../../conformance/harness/mocks/resource.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
-import { isRefusedLater } from '../file/queries.ts';
-import { gapBefore } from '../history/gaps.ts';
+import { mustNeverSucceed } from '../file/queries.ts';
+import { clientWaitBefore } from '../history/gaps.ts';
 import type { ClientOperation, CountedOrder } from '../history/history.ts';
 import { type ClientOrder, newClientOrder } from './client-order.ts';
 import { Customer } from './customer.ts';
-import { logInAgain, succeedsWithSetup, takeSetupStep } from './queries.ts';
+import { logInAgain, succeedsUnlessSetupFails, takeSetupStep } from './queries.ts';
 import type { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import type { ClientSession } from './session.ts';
-import { settle } from './short-waits.ts';
+import { waitUntilOnlyPolling } from './short-waits.ts';
 
 /** One action of one customer, with all its tries. It becomes a `ClientOperation` of the history once it is sent. */
 export interface ActionAttempt extends ClientOrder {
@@ -58,7 +58,7 @@ export class ClientPool {
   readonly customers: Customer[] = [];
   readonly attempts: ActionAttempt[] = [];
   /** The customers whose requests may be making calls at the moment. */
-  acting: readonly Customer[] = [];
+  activeCustomers: readonly Customer[] = [];
   /** A call began an effect and named no customer while two were acting, so the effect may be counted for the wrong one. */
   private isAmbiguous = false;
   private readonly context: RunContext;
@@ -104,8 +104,8 @@ export class ClientPool {
         ...(attempt.meetsOtherAction && { meetsOtherAction: true }),
         hasLateWebhooks: attempt.hasLateWebhooks === true,
         isUnpaid: attempt.isUnpaid === true,
-        isHinted: this.session.isHinted(attempt, 'do'),
-        ...(attempt.isPending && isRefusedLater(attempt.effect, this.context.spec) && AS_REFUSED),
+        isHinted: this.session.hasIdempotentHint(attempt, 'do'),
+        ...(attempt.isPending && mustNeverSucceed(attempt.effect, this.context.spec) && AS_REFUSED),
       }));
   }
 
@@ -119,7 +119,7 @@ export class ClientPool {
     const named = this.customersNamedIn(request);
     const sent = this.attempts.filter(({ began }) => began !== undefined);
     const senders = isOfWorker ? sent.map(({ customer }) => customer) : [];
-    const candidates = named.length === 1 ? named : [...this.acting, ...senders];
+    const candidates = named.length === 1 ? named : [...this.activeCustomers, ...senders];
     if (isCreating(route.verb) && new Set(candidates).size > 1) this.isAmbiguous = true;
     const { name } = candidates[0] ?? this.first;
     this.subjects.set(request, name);
@@ -135,10 +135,10 @@ export class ClientPool {
       const other = new Customer(`${this.context.order}b`, this.sharedCustomer);
       this.customers.push(other);
       /** What the first customer has taken may be sold out for the second. */
-      if (!(await succeedsWithSetup(this.takeSteps(other)))) this.customers.pop();
+      if (!(await succeedsUnlessSetupFails(this.takeSteps(other)))) this.customers.pop();
     }
     await this.session.deliveries.flush();
-    await this.session.background.awaitSteps();
+    await this.session.background.awaitWorkOfSetup();
     await this.records.readStart(this.customers);
     return this.customers[1];
   }
@@ -150,7 +150,7 @@ export class ClientPool {
   async logInAgain(next: Action, pattern?: RegExp): Promise<boolean> {
     let hasLoggedIn = false;
     for (const customer of this.customers) {
-      const logIn = () => succeedsWithSetup(logInAgain(this.session, newClientOrder(customer, next), pattern));
+      const logIn = () => succeedsUnlessSetupFails(logInAgain(this.session, newClientOrder(customer, next), pattern));
       hasLoggedIn = (await this.context.faults.within(null, logIn)) || hasLoggedIn;
     }
     return hasLoggedIn;
@@ -168,7 +168,7 @@ export class ClientPool {
    * Takes the actions and steps that must come before this action, each after the client's extra wait for it. Returns false if one of those actions does
    * not succeed. `late` may name one of them, whose webhooks are then withheld.
    */
-  async prepareFor(customer: Customer, action: Action, late?: Action): Promise<boolean> {
+  async takePrerequisitesOf(customer: Customer, action: Action, late?: Action): Promise<boolean> {
     if (!(await this.takeEarlierActions(customer, action, late))) return false;
     await this.awaitGap(action);
     await this.takeSteps(customer, action);
@@ -176,22 +176,22 @@ export class ClientPool {
   }
 
   /** Does what `takePrerequisitesOf` does, after one of the earlier actions was refused. The customer takes that action again, under a new key. */
-  async prepareAgainFor(customer: Customer, action: Action): Promise<boolean> {
+  async retryPrerequisitesOf(customer: Customer, action: Action): Promise<boolean> {
     const wasRefused = (earlier: Action) => this.attemptsOf(customer, earlier).at(-1)?.outcomes.do === 'refused';
     const refused = actionsBefore(action, this.context.spec).find(wasRefused);
     if (refused === undefined) return false;
     const hasSucceeded = await this.takeUntestedAction(customer, refused, this.timingOf(refused, action, undefined));
-    return hasSucceeded && this.prepareFor(customer, action);
+    return hasSucceeded && this.takePrerequisitesOf(customer, action);
   }
 
   /** Like `takePrerequisitesOf` without the last wait, for an action that is sent as a rival at a given moment. */
-  async prepareAtOnceFor(customer: Customer, action: Action): Promise<void> {
+  async takePrerequisitesAtOnce(customer: Customer, action: Action): Promise<void> {
     if (await this.takeEarlierActions(customer, action)) await this.takeSteps(customer, action);
   }
 
   /** A job that runs while the client waits may be to blame for a violation, so its statements are recorded. */
   private awaitGap({ name }: Action): Promise<void> {
-    return this.context.log.recordingStatements(() => this.session.background.awaitGap(name));
+    return this.context.log.recordingStatements(() => this.session.background.waitBeforeRequest(name));
   }
 
   private async takeEarlierActions(customer: Customer, action: Action, late?: Action): Promise<boolean> {
@@ -208,7 +208,7 @@ export class ClientPool {
   /** How `earlier` must be taken, so that `action` can follow it. */
   private timingOf(earlier: Action, action: Action, late: Action | undefined): Timing {
     const { spec, gaps } = this.context;
-    const isCancelledWhilePending = gapBefore(action.name, gaps) === 'pending' && undoesAction(action, earlier);
+    const isCancelledWhilePending = clientWaitBefore(action.name, gaps) === 'pending' && undoesAction(action, earlier);
     if (isCancelledWhilePending) return 'pending';
     if (earlier === late) return 'late';
     const needsItUnpaid = (each: Action) => each.unpaid === true && actionsBefore(each, spec).includes(earlier);
@@ -218,8 +218,8 @@ export class ClientPool {
   /** An action with `unpaid` is tested as the file asks only if a payment page is open. */
   private lookUpUnpaidPage({ name, place = [] }: Action): void {
     const { lookups, provider } = this.context;
-    if (provider.pages.hasUnpaid) lookups.find([...place, 'unpaid']);
-    else lookups.miss([...place, 'unpaid'], `no action before ${name} has left a payment page open`, true);
+    if (provider.pages.hasUnpaid) lookups.noteFound([...place, 'unpaid']);
+    else lookups.noteMissed([...place, 'unpaid'], `no action before ${name} has left a payment page open`, true);
   }
 
   /**
@@ -234,15 +234,15 @@ export class ClientPool {
     if (isSentAhead) races.pauseWorker();
     const attempt = Object.assign(this.newAttempt(customer, action), {
       hasLateWebhooks: isLate,
-      isLeft: isLate,
-      isSentAhead,
+      hasClientMovedOn: isLate,
+      skipsWaitForJob: isSentAhead,
     } satisfies Partial<ActionAttempt>);
     const work = () =>
       log.recordingStatements(async () => {
-        await this.carryOut(attempt);
+        await this.sendAttemptWithRetries(attempt);
         if (timing === 'in time') await this.session.awaitWorker();
       });
-    if (timing === 'unpaid') attempt.isUnpaid = await provider.pages.putOff(work);
+    if (timing === 'unpaid') attempt.isUnpaid = await provider.pages.delayPaymentsOf(work);
     else if (isLate) await this.session.deliveries.withhold(work);
     else await work();
     /** Without its webhooks or its job, an action may stay pending. */
@@ -253,7 +253,7 @@ export class ClientPool {
    * For the fault `overtaken`: a function that sends the action which undoes this attempt, ahead of it. Undefined if there is
    * none.
    */
-  overtaking(attempt: ActionAttempt): (() => Promise<void>) | undefined {
+  senderOfEarlyUndo(attempt: ActionAttempt): (() => Promise<void>) | undefined {
     const { effect: action, customer } = attempt;
     const undoesIt = ({ claims, sum }: Action) =>
       sum === undefined && [...action.claims].some(([name, state]) => state !== 'gone' && claims.get(name) === 'gone');
@@ -266,7 +266,7 @@ export class ClientPool {
     return async () => {
       const sentAt = preciseTime();
       const early = this.newAttempt(customer, undo);
-      this.begin(early);
+      this.markAsSent(early);
       /**
        * The client has sent the undo second, although it arrives first. So a successful undo is recorded as following the
        * attempt.
@@ -277,23 +277,23 @@ export class ClientPool {
   }
 
   /** Marks the attempt as sent. False if its request lacks a value. */
-  begin(attempt: ActionAttempt): boolean {
+  markAsSent(attempt: ActionAttempt): boolean {
     const { lookups } = this.context;
     const { name, place = [], routes } = attempt.effect;
     if (!this.session.requests.canSend(attempt)) {
       const [missing] = this.session.requests.missingValuesIn(routes, attempt);
-      lookups.miss(place, `no step or action before ${name} has kept {${missing}}`, true);
+      lookups.noteMissed(place, `no step or action before ${name} has kept {${missing}}`, true);
       return false;
     }
-    lookups.find(place);
+    lookups.noteFound(place);
     attempt.began ??= preciseTime();
-    this.acting = [attempt.customer];
+    this.activeCustomers = [attempt.customer];
     return true;
   }
 
   /** Sends the attempt unless its outcome is clear already, and retries it as far as that is safe. */
-  async carryOut(attempt: ActionAttempt): Promise<void> {
-    if (!this.begin(attempt)) return;
+  async sendAttemptWithRetries(attempt: ActionAttempt): Promise<void> {
+    if (!this.markAsSent(attempt)) return;
     const outcome = await this.session.sendUntilClear(attempt, 'do');
     const isUnclear = outcome !== 'ok' && outcome !== 'refused' && attempt.isPending !== true;
     if (isUnclear && attempt.effect.retry !== undefined) await this.retryUnlessBooked(attempt);
@@ -304,26 +304,27 @@ export class ClientPool {
    * Each buyer who has paid at a provider without a webhook now sends the return page, unless the fault `never-returns` is due. A
    * further call concerns only the payments that have been made since.
    */
-  async letBuyersReturn(): Promise<void> {
+  async sendReturnPagesAfterPayment(): Promise<void> {
     const { spec, provider, faults, log } = this.context;
     provider.pages.letCustomersPay();
     for (const payment of this.newPayments) {
       this.paymentsWithReturnDecided.add(payment);
       const { buyer, page } = this.returnAfter(payment) ?? {};
       if (buyer === undefined || page === undefined) continue;
-      if (faults.offer(page.name, allowed(['never-returns'], spec, page)) !== undefined) {
+      if (faults.offer(page.name, faultsNotExcluded(['never-returns'], spec, page)) !== undefined) {
         log.noteInjection('never-returns', `the buyer has paid, and never sends ${page.name}`);
         continue;
       }
       await this.awaitGap(page);
       await faults.within(null, async () => {
-        if (await succeedsWithSetup(this.takeSteps(buyer, page))) await this.takeUntestedAction(buyer, page, 'in time');
+        if (await succeedsUnlessSetupFails(this.takeSteps(buyer, page)))
+          await this.takeUntestedAction(buyer, page, 'in time');
       });
     }
   }
 
   /** Until a buyer has returned, the program may know nothing of the payment. */
-  get isBuyerAway(): boolean {
+  get isReturnPageOutstanding(): boolean {
     return this.newPayments.some((payment) => this.returnAfter(payment) !== undefined);
   }
 
@@ -340,7 +341,7 @@ export class ClientPool {
     const buyer = this.customers.find(({ name }) => name === subject);
     const hasWebhook = services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
     const needsNoPage = buyer === undefined || hasWebhook || state === 'created';
-    const page = needsNoPage ? undefined : this.returnPageFor(buyer, effect, wordOf(state));
+    const page = needsNoPage ? undefined : this.returnPageFor(buyer, effect, fileWordOfState(state));
     return buyer && page && { buyer, page };
   }
 
@@ -368,7 +369,7 @@ export class ClientPool {
 
   /** Takes the steps of `given` for the start, or those that come just before an action. */
   private async takeSteps(customer: Customer, action?: Action): Promise<void> {
-    this.acting = [customer];
+    this.activeCustomers = [customer];
     const isShared = customer === this.sharedCustomer;
     const steps = this.context.spec.given.filter(
       ({ once = false, before }) => once === isShared && before === action?.name,
@@ -385,7 +386,7 @@ export class ClientPool {
     const { context, session } = this;
     const isBooked = await context.faults.within(null, async () => {
       await context.supervisor.ensureRunning();
-      await settle(context);
+      await waitUntilOnlyPolling(context);
       return this.records.isBooked(attempt.effect, attempt.customer);
     });
     context.log.note(CLIENT, `${isBooked ? 'finds' : 'does not find'} ${attempt.effect.name} in the books`);

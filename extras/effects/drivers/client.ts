@@ -15,17 +15,17 @@ import {
   type ServerSpec,
   serverAt,
 } from '../../../conformance/harness/effects-file/spec.ts';
-import { signed } from '../../../conformance/harness/mocks/webhooks.ts';
+import { signWebhook } from '../../../conformance/harness/mocks/webhooks.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { jsonText } from '../../../conformance/io/exact-json.ts';
+import { stringifyKeepingLongIntegers } from '../../../conformance/io/exact-json.ts';
 import {
-  filled,
-  filledText,
   isObject,
-  jsonIn,
+  type PlaceholderLookup,
+  parseUntrustedJson,
   placeholdersIn,
-  type Values,
+  textWithPlaceholdersFilled,
   withField,
+  withPlaceholdersFilled,
 } from '../../../conformance/io/values.ts';
 import type { Program } from '../sandbox/program.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
@@ -50,7 +50,7 @@ export interface SentRequest<Reply = ServerResponseData> {
 
 export interface ClientRequestData {
   readonly route: RouteSpec;
-  readonly values: Values;
+  readonly values: PlaceholderLookup;
   /** The body or the arguments, with the placeholders filled. */
   readonly payload: unknown;
   readonly key: string | null;
@@ -80,8 +80,8 @@ export interface Client {
 
 export type ClientFactory = (context: RunContext, server: ServerSpec) => Client;
 
-export const payloadOf = (route: RouteSpec, values: Values): unknown =>
-  filled(route.with ?? route.form ?? route.body, values);
+export const payloadOf = (route: RouteSpec, values: PlaceholderLookup): unknown =>
+  withPlaceholdersFilled(route.with ?? route.form ?? route.body, values);
 
 function formPairsOf(value: unknown, name: string): [name: string, value: string][] {
   if (value === undefined || value === null) return [];
@@ -90,7 +90,7 @@ function formPairsOf(value: unknown, name: string): [name: string, value: string
 }
 
 /** Encodes a form as browsers send it. A nested field gets a name such as `metadata[order]`. */
-export const formOf = (fields: unknown): URLSearchParams => new URLSearchParams(formPairsOf(fields, ''));
+export const urlEncodedFormOf = (fields: unknown): URLSearchParams => new URLSearchParams(formPairsOf(fields, ''));
 
 /** Returns the message's payload and headers, with its idempotency key added at `place`, such as `header:Idempotency-Key` or `body:meta.key`. */
 export function withIdempotencyKey(
@@ -120,7 +120,7 @@ interface Body {
 function encodedBody(payload: unknown): Body | undefined {
   if (payload === undefined) return undefined;
   if (payload instanceof URLSearchParams) return { text: String(payload), type: 'application/x-www-form-urlencoded' };
-  return { text: jsonText(payload), type: 'application/json' };
+  return { text: stringifyKeepingLongIntegers(payload), type: 'application/json' };
 }
 
 /** The server's HTTP port. Every request has a connection of its own. */
@@ -153,7 +153,7 @@ export class HttpPort {
       } else {
         const send = await this.prepare(method, path, {});
         const { status } = await send().answer;
-        if (status !== null && status < 400) return context.lookups.find(place);
+        if (status !== null && status < 400) return context.lookups.noteFound(place);
         if (status !== null)
           context.lookups.hint(place, `"ready" never succeeded: ${server.ready} was answered ${status}`);
       }
@@ -175,7 +175,7 @@ export class HttpPort {
   ): Promise<() => SentRequest<HttpReply>> {
     const { context, url } = this;
     /** `withClockHeld` keeps the virtual clock still while the harness connects. */
-    const socket = await context.scheduler.holding(() => this.socket());
+    const socket = await context.scheduler.withClockHeld(() => this.socket());
     if (socket === undefined) return () => ({ answer: Promise.resolve(NO_HTTP_REPLY), hangUp: () => {} });
     const body = encodedBody(payload);
     const headers = {
@@ -213,7 +213,7 @@ export class HttpPort {
     const common = Object.entries(server.headers ?? {}).filter(([, text]) =>
       placeholdersIn(text).every((name) => !kept.includes(name)),
     );
-    return filled(Object.fromEntries(common), context.values) as object;
+    return withPlaceholdersFilled(Object.fromEntries(common), context.values) as object;
   }
 
   /** Writes the body, and reads the response to its end. */
@@ -236,7 +236,9 @@ export class HttpPort {
         response.on('error', () => resolve(NO_HTTP_REPLY));
         const { statusCode: status = null, headers } = response;
         context.deployment.credentials.addCookies(headers['set-cookie']);
-        response.on('end', () => resolve({ status, headers, location: headers.location, text, json: jsonIn(text) }));
+        response.on('end', () =>
+          resolve({ status, headers, location: headers.location, text, json: parseUntrustedJson(text) }),
+        );
       });
     });
   }
@@ -272,8 +274,9 @@ export class HttpPort {
 
 /** The route's path with its placeholders filled. `:id` and `:order` are other spellings of `{id}` and `{order}`. */
 export function pathOf({ route, values }: Pick<ClientRequestData, 'route' | 'values'>): string {
-  const encoded: Values = (name) => (values(name) === undefined ? undefined : encodeURIComponent(String(values(name))));
-  return filledText(route.path.replace(/(?<=[/=]):(id|order)\b/g, '{$1}'), encoded);
+  const encoded: PlaceholderLookup = (name) =>
+    values(name) === undefined ? undefined : encodeURIComponent(String(values(name)));
+  return textWithPlaceholdersFilled(route.path.replace(/(?<=[/=]):(id|order)\b/g, '{$1}'), encoded);
 }
 
 /** The whole path as the server sees it, which begins with the path of the server's URL. A tool or a command has none. */
@@ -286,7 +289,7 @@ export function sentPathOf(
 }
 
 function bodyOf({ form, graphql }: RouteSpec, payload: unknown): unknown {
-  if (form !== undefined) return formOf(payload);
+  if (form !== undefined) return urlEncodedFormOf(payload);
   return graphql === undefined ? payload : { query: graphql, variables: payload };
 }
 
@@ -301,7 +304,7 @@ export function httpClient(context: RunContext, first: ServerSpec): Client {
       const server = route.at === undefined ? first : serverAt(route.at, context.spec);
       const port = new HttpPort(context, server, receiver);
       const signing = route.form === undefined ? server.sign : undefined;
-      const signedBody = signed(context.spec, signing, bodyOf(route, payload), context.now());
+      const signedBody = signWebhook(context.spec, signing, bodyOf(route, payload), context.now());
       return port.prepare(route.method, pathOf(message), { ...headers, ...signedBody.headers }, signedBody.json);
     },
     isIdempotent: () => true,

@@ -51,7 +51,7 @@ export class CommandOutputs {
   }
 
   /** Empties the cache. */
-  forget(): void {
+  clearCache(): void {
     this.latest.clear();
   }
 

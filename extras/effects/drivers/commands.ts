@@ -2,8 +2,8 @@
  * An action may be a command, such as a nightly job. This file lets the client treat it like a request: exit code 0 is a response
  * with the status 200, any other code is a 500, and a kill is no response.
  */
-import { jsonIn } from '../../../conformance/io/values.ts';
-import { watchJob } from '../clock/jobs.ts';
+import { parseUntrustedJson } from '../../../conformance/io/values.ts';
+import { watchWhetherJobActs } from '../clock/jobs.ts';
 import {
   type ClientFactory,
   type ClientRequestData,
@@ -15,7 +15,7 @@ import type { RunContext } from './run-context.ts';
 
 function startCommand(context: RunContext, command: string, { route, values }: ClientRequestData): SentRequest {
   /** If the command is a scheduled job, the report warns when it never changes anything. */
-  const stopWatchingJob = watchJob(context, command);
+  const stopWatchingJob = watchWhetherJobActs(context, command);
   const instance = context.supervisor.replicaOf(route.at);
   const program = context.start(command, instance.service.env, values, { instance });
   instance.commands.push(program);
@@ -24,7 +24,7 @@ function startCommand(context: RunContext, command: string, { route, values }: C
     stopWatchingJob();
     if (code === null) return NO_RESPONSE;
     const text = code === 0 ? program.process.output.stdout : program.lastOutput;
-    return { status: code === 0 ? 200 : 500, text, json: jsonIn(text) };
+    return { status: code === 0 ? 200 : 500, text, json: parseUntrustedJson(text) };
   });
   return { answer, hangUp: () => void program.kill() };
 }

@@ -1,14 +1,19 @@
 /**
  * Lists the concurrent requests with which an action is tested. If `pay` is the tested action, they may be a copy of its request, `pay` under a new
  * key, `cancel` of the same customer, any action of another customer, or a webhook. Each can race with the tested action in up to three ways
- * (`RACE_FAULTS`), and each way is a fault. `race-points.ts` says where, and `action-race.ts` sends the request. `allowed` drops the faults that the
+ * (`RACE_FAULTS`), and each way is a fault. `race-points.ts` says where, and `action-race.ts` sends the request. `faultsNotExcluded` drops the faults that the
  * user has excluded.
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
-import { type Action, allowed, type GivenStep, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  type Action,
+  faultsNotExcluded,
+  type GivenStep,
+  type Spec,
+} from '../../../conformance/harness/effects-file/spec.ts';
 import type { FlowFaultName } from '../../../conformance/harness/search/faults.ts';
-import { jobsOf } from '../clock/jobs.ts';
+import { scheduledJobsOf } from '../clock/jobs.ts';
 import { parsePoint } from '../history/points.ts';
 import type { Baseline } from './run-options.ts';
 
@@ -26,7 +31,7 @@ export interface ConcurrentRequest {
    */
   readonly kind: 'copy' | 'own' | 'next' | 'other customer' | 'webhook' | 'payment';
   /** If true, the action is sent beforehand with its webhooks withheld, and those webhooks race with the tested action. */
-  readonly isLate?: true;
+  readonly isLateWebhook?: true;
   /** The ways in which this request races with the tested action. */
   readonly faults: readonly FlowFaultName[];
 }
@@ -35,16 +40,21 @@ export interface ConcurrentRequest {
 export const RACE_FAULTS: readonly FlowFaultName[] = ['followed', 'rival', 'together'];
 
 /** The name of the very same request, sent again. */
-export const COPY = 'its copy';
+export const DUPLICATE_REQUEST_NAME = 'its copy';
 
-export const isSentByClient = ({ kind, isLate }: ConcurrentRequest): boolean => kind !== 'payment' && isLate !== true;
+export const isSentByClient = ({ kind, isLateWebhook: isLate }: ConcurrentRequest): boolean =>
+  kind !== 'payment' && isLate !== true;
 
 /** Browsers repeat any request. A call of a tool is repeated only under a key. */
 export const mayRepeat = ({ idempotent }: Action, { key, kind }: Spec): boolean =>
   idempotent ?? (key !== undefined || kind !== 'mcp');
 
 /** Whether further steps or actions must be taken before this request can be sent. The tested action may then make other calls. */
-export function needsPreparation({ kind, isLate, action }: ConcurrentRequest, tested: Action, spec: Spec): boolean {
+export function needsPreparation(
+  { kind, isLateWebhook: isLate, action }: ConcurrentRequest,
+  tested: Action,
+  spec: Spec,
+): boolean {
   if (isLate) return true;
   if (kind === 'other customer') {
     const isStepOfRequest = ({ once, before }: GivenStep) =>
@@ -57,7 +67,7 @@ export function needsPreparation({ kind, isLate, action }: ConcurrentRequest, te
 
 /** `root` is the run without faults. Until that is known, every action counts as one that may cause webhooks. */
 export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baseline): readonly ConcurrentRequest[] {
-  const allWays = allowed(RACE_FAULTS, spec, tested);
+  const allWays = faultsNotExcluded(RACE_FAULTS, spec, tested);
   const onlyRival = allWays.filter((way) => way === 'rival');
   const exceptTogether = allWays.filter((way) => way !== 'together');
   const requestOf = (
@@ -69,7 +79,7 @@ export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baselin
 
   const webhookAgain = requestOf('the webhook again', 'webhook', onlyRival);
   /** The faults `repeat` and `overlap` already send a copy after the request and with it. */
-  const copy = requestOf(COPY, 'copy', onlyRival);
+  const copy = requestOf(DUPLICATE_REQUEST_NAME, 'copy', onlyRival);
   const underNewKey = requestOf(`${tested.name} under a new key`, 'own');
   const ofOtherCustomer = requestOf(`${tested.name} of another customer`, 'other customer');
   const latePayment = requestOf('the late payment', 'payment', exceptTogether);
@@ -86,17 +96,22 @@ export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baselin
     .map((action) => requestOf(action.name, 'own', allWays, action));
 
   /** A scheduled job belongs to no customer, so it is among `otherActions` already. */
-  const isJob = (action: Action) => jobsOf(spec).some(({ name }) => name === action.name);
+  const isJob = (action: Action) => scheduledJobsOf(spec).some(({ name }) => name === action.name);
   const otherActionsOfOtherCustomer = spec.actions
     .filter((action) => action !== tested && !isJob(action))
     .map((action) =>
-      requestOf(`${action.name} of another customer`, 'other customer', allowed(allWays, spec, action), action),
+      requestOf(
+        `${action.name} of another customer`,
+        'other customer',
+        faultsNotExcluded(allWays, spec, action),
+        action,
+      ),
     );
 
   const lateWebhookOf = (request: ConcurrentRequest): ConcurrentRequest => {
     const isAlsoFollowed = keepsFollowedForWebhooks(tested, spec) && earlier.includes(request.action);
     const faults = isAlsoFollowed ? (['followed', ...exceptTogether] as const) : exceptTogether;
-    return { ...request, name: `the late webhook of ${request.name}`, isLate: true, faults };
+    return { ...request, name: `the late webhook of ${request.name}`, isLateWebhook: true, faults };
   };
   const lateWebhooks = [...otherActions, ofOtherCustomer]
     .filter(({ action }) => mayCauseLateWebhook(action, spec, root))
@@ -117,7 +132,7 @@ export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baselin
 
 /** Whether a customer may take this action a second time. If the file has keys, that means the fault `new-key`. */
 const maySendAgain = (action: Action, spec: Spec): boolean =>
-  mayRepeat(action, spec) && (spec.key === undefined || allowed(['new-key'], spec, action).length > 0);
+  mayRepeat(action, spec) && (spec.key === undefined || faultsNotExcluded(['new-key'], spec, action).length > 0);
 
 /**
  * A user who says `--only webhook-late` also expects an earlier action's webhook to arrive after the tested action. That is done by
@@ -126,7 +141,7 @@ const maySendAgain = (action: Action, spec: Spec): boolean =>
 const keepsFollowedForWebhooks = (tested: Action, spec: Spec): boolean =>
   spec.unselected?.includes('followed') === true &&
   !tested.without?.includes('followed') &&
-  allowed(['webhook-late'], spec).length > 0;
+  faultsNotExcluded(['webhook-late'], spec).length > 0;
 
 function mayCauseLateWebhook({ name }: Action, { services }: Spec, root: Baseline | undefined): boolean {
   if (root === undefined) return services.some(({ webhook }) => webhook !== undefined);

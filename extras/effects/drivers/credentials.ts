@@ -5,10 +5,10 @@
  *   shown after all if they prove to be an idempotency key or an id that a mock has made up.
  */
 
-import { httpRequest, keyOf, type RawRequest } from '../../../conformance/harness/mocks/request.ts';
+import { httpRequest, idempotencyKeyIn, type RawRequest } from '../../../conformance/harness/mocks/request.ts';
 import { leavesOf } from '../../../conformance/io/values.ts';
-import { decoded } from '../../../model/lenient.ts';
-import { HEADER_OPTION, HIDDEN, patternOf, secretsOfHeader } from '../../../model/secret-forms.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
+import { HEADER_OPTION, patternOfSecret, SECRET_MASK, secretsOfHeader } from '../../../model/secret-forms.ts';
 
 /** The name of a field or header that holds a credential. "authorization" is one, and "author" is not. */
 const CREDENTIAL =
@@ -76,7 +76,7 @@ export class Credentials {
   /** Searches a call of the program to a provider: its headers, its query and its body. */
   addCall(raw: RawRequest, keyPlace?: string): void {
     const request = httpRequest(raw);
-    this.keys.add(keyOf(keyPlace, request));
+    this.keys.add(idempotencyKeyIn(keyPlace, request));
     this.suspectFields(leavesOf(request.fields));
     for (const [name, value] of Object.entries(raw.headers)) {
       if (name === 'cookie') this.addCookies(String(value).split(';'));
@@ -95,7 +95,7 @@ export class Credentials {
    * Returns a function that hides the secrets in a text. It hides those that are collected by the time of its first call. `nonce` is the random text
    * in the names and ids of the run.
    */
-  hiding(nonce: string): (text: string) => string {
+  secretHider(nonce: string): (text: string) => string {
     let secrets: readonly string[] | undefined;
     return (text) => {
       secrets ??= this.secretsOfRun(nonce);
@@ -122,9 +122,9 @@ export class Credentials {
      */
     const [start = ''] = /^[a-z\d]{0,12}/i.exec(secret) ?? [];
     if (!text.includes(start)) return text;
-    const pattern = this.patterns.get(secret) ?? patternOf(secret);
+    const pattern = this.patterns.get(secret) ?? patternOfSecret(secret);
     this.patterns.set(secret, pattern);
-    return text.replace(pattern, HIDDEN);
+    return text.replace(pattern, SECRET_MASK);
   }
 
   private suspect(text: string): void {
@@ -139,7 +139,7 @@ export class Credentials {
 
 /** The text as it was sent, and with its percent-encoding undone. */
 const spellingsOf = (text: string): readonly string[] =>
-  [text, decoded(text)].filter((each) => !TELLS_NOTHING.test(each));
+  [text, decodeUrlPart(text)].filter((each) => !TELLS_NOTHING.test(each));
 
 const isNamedAsCredential = (name: string, value: string): boolean =>
   CREDENTIAL.test(name) || (MAYBE_CREDENTIAL.test(name) && value.length >= 8);

@@ -8,22 +8,22 @@
  */
 
 import { DAY } from '../../../conformance/harness/effects-file/lengths.ts';
-import { allowed, type Service } from '../../../conformance/harness/effects-file/spec.ts';
+import { faultsNotExcluded, type Service } from '../../../conformance/harness/effects-file/spec.ts';
 import { BLANK_CALL, type CallEvent, NO_REPLY, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { LedgerEvent } from '../../../conformance/harness/mocks/ledger.ts';
 import type { WebhookEvent } from '../../../conformance/harness/mocks/presets/preset.ts';
-import { eventsOf, signed, signingOf } from '../../../conformance/harness/mocks/webhooks.ts';
+import { signingOf, signWebhook, webhookEventsOf } from '../../../conformance/harness/mocks/webhooks.ts';
 import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import type { DelayKind } from '../clock/time.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
-import type { Outbox } from '../provider/provider.ts';
+import type { WebhookOutbox } from '../provider/provider.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { HttpPort } from './client.ts';
 import type { RunContext } from './run-context.ts';
-import { holdForRival, pauseClient, settle } from './short-waits.ts';
+import { holdForRival, pauseClient, waitUntilOnlyPolling } from './short-waits.ts';
 
 /** One event of a provider, until the program has acknowledged it. */
 interface Webhook extends WebhookEvent {
@@ -47,11 +47,11 @@ const REDELIVERY_MS = 3 * DAY;
 /** `drain` pauses for these times before its rounds of deliveries. */
 const RETRY_MS = [0, 20, 100, 300, 800];
 /** The name under which the duration of all deliveries is noted in `context.requestMs`. No action can have this name. */
-export const WEBHOOK = 'a webhook';
+export const WEBHOOK_REQUEST_NAME = 'a webhook';
 /** If each delivery causes another event, the run would never end. So no more events than this are queued. */
 const MAX_DELIVERIES = 200;
 
-export class WebhookDeliveries implements Outbox {
+export class WebhookDeliveries implements WebhookOutbox {
   private readonly context: RunContext;
   private readonly ensureServerRunning: () => Promise<void>;
   /** The webhooks that are still to be delivered. */
@@ -85,13 +85,13 @@ export class WebhookDeliveries implements Outbox {
     const { call, subject, effect } = news.resource;
     const service = context.spec.services.find(({ name }) => name === call.effect.at);
     if (service === undefined || this.eventCount > MAX_DELIVERIES) return;
-    const faults = allowed(DELIVERY_FAULT_NAMES, context.spec, call.effect).filter(
+    const faults = faultsNotExcluded(DELIVERY_FAULT_NAMES, context.spec, call.effect).filter(
       (name) => isInCall || name !== 'webhook-early',
     );
     const resourceFacts = { effect, isOfHold: news.kind === 'held' };
-    for (const event of eventsOf(service, news, () => `evt_${context.nonce}_${++this.eventCount}`)) {
+    for (const event of webhookEventsOf(service, news, () => `evt_${context.nonce}_${++this.eventCount}`)) {
       const place = `${service.name} ${event.type}`;
-      const wait = context.time?.at(place, ['a slow delivery', 'a late repeat'], call.effect);
+      const wait = context.time?.offerDelay(place, ['a slow delivery', 'a late repeat'], call.effect);
       const fault = context.faultAt(place, faults);
       const isHeldBack = this.isWithholding || fault === 'webhook-late' || fault === 'webhook-with-request';
       const webhook = { ...event, service, subject, news: resourceFacts, fault, isHeldBack, wait };
@@ -107,19 +107,19 @@ export class WebhookDeliveries implements Outbox {
     const { context, overlap } = this;
     const early = this.takeWithFault('webhook-early');
     if (early !== undefined) {
-      await holdForRival(context, this.inBackground(early, this.prepare(early)), WEBHOOK);
+      await holdForRival(context, this.inBackground(early, this.prepare(early)), WEBHOOK_REQUEST_NAME);
     } else if (overlap?.releaseFirstCall !== undefined) {
       overlap.releaseFirstCall();
     } else if (overlap !== undefined) {
       const secondCall = new Promise<void>((resolve) => {
         overlap.releaseFirstCall = resolve;
       });
-      await holdForRival(context, secondCall, WEBHOOK, overlap.request);
+      await holdForRival(context, secondCall, WEBHOOK_REQUEST_NAME, overlap.request);
     }
   }
 
   /** For the fault `webhook-with-request`: connects, and returns a function that the client calls as it sends its next request. */
-  async prepareAlong(request: string): Promise<() => void> {
+  async prepareWebhookWithRequest(request: string): Promise<() => void> {
     const webhook = this.takeWithFault('webhook-with-request');
     if (webhook === undefined) return () => {};
     const send = await this.prepare(webhook);
@@ -129,17 +129,17 @@ export class WebhookDeliveries implements Outbox {
     };
   }
 
-  get isOpen(): boolean {
+  get isWebhookInProgress(): boolean {
     return this.open !== undefined;
   }
 
   /** Sends the event that is being handled once more. */
-  repeatOpen(): Promise<unknown> | undefined {
+  duplicateWebhookInProgress(): Promise<unknown> | undefined {
     return this.open && this.inBackground(this.open, this.prepare(this.open));
   }
 
   /** An event that was acknowledged before the tested action may come again after it, as "paid" does after a cancel. */
-  repeatEarlier(): void {
+  repeatEarlierWebhooksIfDue(): void {
     const { context } = this;
     const hasProviderGivenUp = (context.time?.jumpMs ?? 0) > REDELIVERY_MS;
     if (hasProviderGivenUp) return;
@@ -193,7 +193,7 @@ export class WebhookDeliveries implements Outbox {
    * Awaited after each step of the clock and each wait for the worker. Restarts the server if it has ended, and delivers what
    * is due.
    */
-  readonly tend = async (): Promise<void> => {
+  readonly ensureRunningAndDeliver = async (): Promise<void> => {
     await this.ensureServerRunning();
     if (this.hasDue) await this.flush();
   };
@@ -215,7 +215,7 @@ export class WebhookDeliveries implements Outbox {
     if (refused !== undefined && context.isFaultless) throw neverAcknowledged(refused);
     if (context.events.length === eventsBefore) return;
     await this.ensureServerRunning();
-    await settle(context);
+    await waitUntilOnlyPolling(context);
     if (waiting.size > 0) await this.drain();
   }
 
@@ -274,9 +274,9 @@ export class WebhookDeliveries implements Outbox {
     webhook.fault = undefined;
     this.withheld.delete(webhook);
     await this.ensureServerRunning();
-    await context.tracer?.step();
+    await context.tracer?.readRecordIfSafe();
     const [method = '', path = ''] = service.webhook?.to.split(' ') ?? [];
-    const { json, headers } = signed(context.spec, signingOf(service), webhook.json, context.now());
+    const { json, headers } = signWebhook(context.spec, signingOf(service), webhook.json, context.now());
     /** The file's headers for the server are the client's, and a provider does not send them. */
     const receiver = context.supervisor.replicaOf(service.webhook?.at);
     webhook.receiver = receiver;
@@ -287,15 +287,18 @@ export class WebhookDeliveries implements Outbox {
       event.receiver = receiver.name;
       webhook.lastDelivery = event;
       context.record(event);
-      context.watchdog.watch(`the ${event.label}`);
-      const { status, text } = await context.awaiting(context.races.track(send().answer, WEBHOOK), WEBHOOK);
+      context.watchdog.startTimeLimit(`the ${event.label}`);
+      const { status, text } = await context.awaiting(
+        context.races.trackOpenRequest(send().answer, WEBHOOK_REQUEST_NAME),
+        WEBHOOK_REQUEST_NAME,
+      );
       event.endedAt = preciseTime();
       if (status === null) return false;
       event.outcome = outcomeOfStatus(status);
       event.briefReply = `answered ${status}`;
       const errorText = event.outcome === 'ok' ? '' : excerpt(text.replace(/\s+/g, ' '));
       event.reply = `${event.briefReply} ${errorText}`.trimEnd();
-      await context.tracer?.step();
+      await context.tracer?.readRecordIfSafe();
       return event.outcome === 'ok';
     };
   }

@@ -14,13 +14,13 @@ import { instanceNamesOf, type Spec } from '../../../conformance/harness/effects
 import { Fence } from '../../../conformance/harness/fence/fence.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
 import { removeFolder } from '../../../conformance/io/launch/janitor.ts';
-import { killFound, pidsFrom } from '../../../conformance/io/launch/tree.ts';
+import { killUntilNoneFound, pidsStartedSince } from '../../../conformance/io/launch/tree.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { Database } from '../database/database.ts';
 import type { InstalledServer } from '../database/store.ts';
 import type { EdgeContext } from '../edges/context.ts';
 import { ServiceEdge } from '../edges/service-edge.ts';
-import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
+import { CAN_IDENTIFY_CALLING_PROCESS, hasConnection } from '../sandbox/callers.ts';
 import { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
@@ -61,7 +61,7 @@ export class Deployment {
   private readonly callers = new WeakMap<Socket, Instance>();
   private readonly untestedConnections = new WeakMap<Socket, boolean>();
   /** The statements and transactions that any service has sent before the first request. */
-  readonly routine = new Set<string>();
+  readonly routineCalls = new Set<string>();
 
   /** The program has worked for one run after that run's end. Its runs may be mixed up, so it must not be reused. */
   isContaminated = false;
@@ -104,7 +104,7 @@ export class Deployment {
   }
 
   /** Whether it can serve another run: its instances are up, and no earlier run has left a mark. */
-  get isServing(): boolean {
+  get canServeAnotherRun(): boolean {
     if (this.offset - this.firstOffset > MAX_CLOCK_OFFSET_MS) return false;
     return !this.isContaminated && this.instances.every(({ isRunning }) => isRunning);
   }
@@ -124,12 +124,12 @@ export class Deployment {
   }
 
   /** Whether some database has a prepared transaction that nobody has decided. */
-  async hasPrepared(): Promise<boolean> {
+  async hasUndecidedTransaction(): Promise<boolean> {
     return (await Promise.all(this.databases.map((database) => database.hasPrepared()))).includes(true);
   }
 
   /** From now on, the calls between the services of a system belong to this run. */
-  openEdges(host: EdgeContext): void {
+  openRelaysBetweenServices(host: EdgeContext): void {
     const callees = host.spec.ownServices.filter(({ kind, run }) => kind === 'server' && run !== undefined);
     this.edges ??= callees.map((service) => new ServiceEdge(service, host));
     for (const edge of this.edges) edge.serve(host);
@@ -139,7 +139,7 @@ export class Deployment {
   callerOf(socket: Socket | null): Instance {
     const { front, callers } = this;
     const { topology } = this.site;
-    if (socket === null || !CAN_TELL_CALLERS) return front;
+    if (socket === null || !CAN_IDENTIFY_CALLING_PROCESS) return front;
     const isCaller = (each: Instance) =>
       topology.hasOwnHosts
         ? each.name === topology.originOf(socket)
@@ -175,7 +175,7 @@ export class Deployment {
   }
 
   /** Saves the contents of the stores, unless they are saved already. */
-  async keep(): Promise<void> {
+  async saveStoreContents(): Promise<void> {
     for (const store of this.stores) await store.keep();
   }
 
@@ -198,13 +198,13 @@ export class Deployment {
    * Is called at the end of a run, and replaces `site.visitor`, which handles whatever reaches the site's ports. Until the next run, every call to a provider
    * is cut off, and all but a GET count as late work.
    */
-  leave(nonce: string): void {
+  detachFromRun(nonce: string): void {
     const markAsContaminated = () => {
       this.isContaminated = true;
     };
     for (const instance of this.instances) instance.incarnation = 1;
     this.nonces.push(nonce, nonce.toUpperCase());
-    this.site.visitor = {
+    this.site.currentHandler = {
       request: (_, { method }, response) => {
         if (method !== 'GET') markAsContaminated();
         response.destroy();
@@ -222,7 +222,7 @@ export class Deployment {
     const firstPid = this.programs[0]?.process.child.pid;
     const isLeftOver = (pid: number) =>
       this.site.topology.has(pid) && !this.stores.some(({ pids }) => pids?.includes(pid));
-    if (firstPid !== undefined) killFound(() => pidsFrom(firstPid).filter(isLeftOver));
+    if (firstPid !== undefined) killUntilNoneFound(() => pidsStartedSince(firstPid).filter(isLeftOver));
     for (const edge of this.edges ?? []) edge.close();
     this.site.clear();
     removeFolder(this.dir);

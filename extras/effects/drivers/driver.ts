@@ -16,9 +16,9 @@ export interface Driver {
   /** The order that a call to a provider is for; undefined if the call does not say. */
   subjectOf(call: MockCall, caller?: Instance): string | undefined;
   /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
-  meet?(arrival: PendingMessage): Promise<void> | undefined;
+  pauseForRivalIfDue?(arrival: PendingMessage): Promise<void> | undefined;
   /** Reads a book, a list or an invariant at this moment, for each order. Only the replay of a failure asks for that. */
-  sight?(record: EffectSpec): Promise<Sighting['values']>;
+  readRecordForTracer?(record: EffectSpec): Promise<Sighting['values']>;
 }
 
 /** The part of a history that only the driver knows. */

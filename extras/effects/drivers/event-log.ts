@@ -5,14 +5,14 @@
 
 import { CLIENT, type Event, type Phase, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
-import { isInternal } from '../history/calls.ts';
+import { isToStoreOrOwnService } from '../history/calls.ts';
 import type { HarnessSpan } from '../history/history.ts';
 import type { Instance } from '../sandbox/instance.ts';
 
 const THE_PROGRAM = { name: PROGRAM, title: 'the program', isWorker: false };
 
 const isSignificant = (event: Event): boolean =>
-  event.type === 'late' || (event.type === 'call' && (event.fault !== null || !isInternal(event)));
+  event.type === 'late' || (event.type === 'call' && (event.fault !== null || !isToStoreOrOwnService(event)));
 
 export class EventLog {
   readonly events: Event[] = [];
@@ -20,7 +20,7 @@ export class EventLog {
    * The requests, the calls to providers with their late effects, and the calls that got a fault. A poller adds thousands of statements
    * to `events`, so a question that is asked at each step of time reads this list.
    */
-  readonly landmarks: Event[] = [];
+  readonly significantEvents: Event[] = [];
   readonly asides: HarnessSpan[] = [];
   /** Each call of the program is marked with this phase, `background` or `recover`. It is undefined while a request or a script is under way. */
   phase: Phase | undefined;
@@ -40,7 +40,7 @@ export class EventLog {
     event.at = preciseTime();
     event.clockMs = this.readClock();
     this.events.push(event);
-    if (isSignificant(event)) this.landmarks.push(event);
+    if (isSignificant(event)) this.significantEvents.push(event);
   }
 
   /** A report prints the party and then the text, as in "client waits 500 ms". */
@@ -62,7 +62,7 @@ export class EventLog {
   }
 
   /** Records a span in `asides`, from now until the work ends. */
-  aside<T>(kind: HarnessSpan['kind'], work: Promise<T>): Promise<T> {
+  recordHarnessSpan<T>(kind: HarnessSpan['kind'], work: Promise<T>): Promise<T> {
     const aside = { kind, from: preciseTime(), to: Number.MAX_VALUE };
     this.asides.push(aside);
     return work.finally(() => Object.assign(aside, { to: preciseTime() }));

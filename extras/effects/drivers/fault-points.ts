@@ -9,10 +9,10 @@
 import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { Injector } from '../../../conformance/harness/search/injector.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
-import { exchangeAt, inScope, isProviderWrite, parsePoint } from '../history/points.ts';
+import { isProviderWrite, parsePoint, pointNameInScope, portExchangeAt } from '../history/points.ts';
 import type { PendingMessage } from '../messages/message.ts';
 
-export interface Scope {
+export interface FaultPointScope {
   /** The first part of the ids of its points: an action, or a resource with a verb. It is empty for a script. */
   readonly name: string;
   /** Calls still become points, but none gets a fault. */
@@ -30,14 +30,14 @@ export class FaultPoints {
   readonly injector: Injector;
   /** When the first scope began. What the program did before was only preparation. */
   firstTriedAt = Infinity;
-  private scope: Scope | null = null;
+  private scope: FaultPointScope | null = null;
   /** A query of the harness is under way. */
   isQuerying = false;
   private isAskingProgram = false;
   /** The ids of the points that are at calls of the worker. */
-  readonly ofWorker = new Set<string>();
+  readonly workerPointIds = new Set<string>();
   /** The ids of the points that were made while `isLate` held. */
-  readonly late = new Set<string>();
+  readonly slowTimerPointIds = new Set<string>();
   /** The places whose latest call came from the worker. */
   private readonly placesOfWorker = new Set<string>();
   private readonly conditions: Conditions;
@@ -65,7 +65,7 @@ export class FaultPoints {
   }
 
   /** Does the work within this scope. With the scope null, no fault is tried during the work. */
-  async within<T>(scope: Scope | null, work: () => Promise<T>): Promise<T> {
+  async within<T>(scope: FaultPointScope | null, work: () => Promise<T>): Promise<T> {
     const outer = this.scope;
     this.scope = scope;
     if (scope !== null) this.firstTriedAt = Math.min(this.firstTriedAt, preciseTime());
@@ -113,15 +113,15 @@ export class FaultPoints {
     const call = parsePoint(place).place;
     const isOfWorker = this.placesOfWorker.has(call);
     /** `portExchangeAt` recognizes a place at a port with an unknown protocol. */
-    const mayServeQuery = exchangeAt(call) === undefined ? !isProviderWrite(call) : this.isAskingProgram;
+    const mayServeQuery = portExchangeAt(call) === undefined ? !isProviderWrite(call) : this.isAskingProgram;
     const isPartOfQuery = this.isQuerying && !isOfWorker && mayServeQuery;
     this.latestIds.delete(place);
     if (scope === null || isPartOfQuery || this.conditions.isSpared(place)) return undefined;
-    const due = injector.at(inScope(scope.name, place), scope.isSpared ? [] : faults);
+    const due = injector.at(pointNameInScope(scope.name, place), scope.isSpared ? [] : faults);
     const id = injector.points.at(-1)?.id;
     this.latestIds.set(place, id);
-    if (isOfWorker && id !== undefined) this.ofWorker.add(id);
-    if (this.conditions.isLate() && id !== undefined) this.late.add(id);
+    if (isOfWorker && id !== undefined) this.workerPointIds.add(id);
+    if (this.conditions.isLate() && id !== undefined) this.slowTimerPointIds.add(id);
     return due;
   }
 

@@ -5,7 +5,7 @@
  */
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
 import { changedFiles, fileStampsIn } from '../clock/turns.ts';
 import type { FolderChanges } from '../history/history.ts';
 
@@ -48,6 +48,6 @@ export class FolderWatch {
   private hasOrder(name: string): boolean {
     const path = join(this.dir, name);
     const isInContent = () => statSync(path).size <= MAX_BYTES && readFileSync(path).includes(this.order);
-    return name.includes(this.order) || attempt(isInContent) === true;
+    return name.includes(this.order) || undefinedIfThrows(isInContent) === true;
   }
 }

@@ -6,7 +6,7 @@ import { hash } from 'node:crypto';
 import type { KeyForm } from '../../../conformance/harness/effects-file/answer-schema.ts';
 
 /** The same plain key always gives the same UUID. */
-export function keyIn(form: KeyForm, plain: string): string {
+export function keyInForm(form: KeyForm, plain: string): string {
   if (form === 'plain') return plain;
   const digest = hash('sha256', plain);
   /** The 4 and the 8 are the version and the variant of a random UUID, which a server may validate. */

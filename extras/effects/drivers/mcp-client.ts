@@ -4,27 +4,27 @@
  * `initialize`, and in the newer, *stateless* one each request carries what the handshake would have said.
  */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import { type EffectsFilePath, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import { type EffectsFilePath, nearestNameSuffix } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   type EffectSpec,
   isCreating,
+  MCP_TOOL_METHOD,
   type RouteSpec,
   type ServerSpec,
-  TOOL,
 } from '../../../conformance/harness/effects-file/spec.ts';
 import {
   MCP_VERSION,
-  messagesIn,
-  responseIn,
+  mcpMessagesIn,
+  mcpResponseIn,
   STATELESS_VERSION,
   toolResult,
   VERSION_KEY,
 } from '../../../conformance/harness/mocks/mcp.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { jsonText } from '../../../conformance/io/exact-json.ts';
+import { stringifyKeepingLongIntegers } from '../../../conformance/io/exact-json.ts';
 import { MAX_OUTPUT } from '../../../conformance/io/launch/process.ts';
 import { LineReader, lineOfJson } from '../../../conformance/io/lines.ts';
-import { asText, fieldOf, isObject, jsonIn } from '../../../conformance/io/values.ts';
+import { asText, isObject, parseUntrustedJson, valueAtDottedName } from '../../../conformance/io/values.ts';
 import type { Program } from '../sandbox/program.ts';
 import {
   type Client,
@@ -48,7 +48,7 @@ const STATELESS_META = {
 
 /** The answer to a request of the server; undefined for any other message. The harness offers nothing but pings. */
 function answerTo(message: unknown): object | undefined {
-  const [id, method] = [fieldOf(message, 'id'), fieldOf(message, 'method')];
+  const [id, method] = [valueAtDottedName(message, 'id'), valueAtDottedName(message, 'method')];
   if (id === undefined || method === undefined) return undefined;
   const resultOrError = method === 'ping' ? { result: {} } : { error: { code: -32601, message: 'Method not found' } };
   return { jsonrpc: '2.0', id, ...resultOrError };
@@ -58,19 +58,19 @@ function overStdio(program: Program): Transport {
   const waiting = new Map<unknown, (response: unknown) => void>();
   const { stdin, stdout } = program.process.child as ChildProcessWithoutNullStreams;
   const onLine = (line: string): void => {
-    const message = jsonIn(line);
+    const message = parseUntrustedJson(line);
     const answer = answerTo(message);
     if (answer !== undefined) stdin.write(lineOfJson(JSON.stringify(answer)));
-    if (fieldOf(message, 'method') === undefined) waiting.get(fieldOf(message, 'id'))?.(message);
+    if (valueAtDottedName(message, 'method') === undefined) waiting.get(valueAtDottedName(message, 'id'))?.(message);
   };
   const lines = new LineReader({ onLine }, MAX_OUTPUT);
   stdout.on('data', (chunk: Buffer | string) => lines.write(Buffer.from(chunk)));
   return async (message) => () => {
-    const id = fieldOf(message, 'id');
+    const id = valueAtDottedName(message, 'id');
     /** Messages that are sent in the same tick leave in one write, so the server gets them together. */
     stdin.cork();
     process.nextTick(() => stdin.uncork());
-    stdin.write(lineOfJson(jsonText(message)));
+    stdin.write(lineOfJson(stringifyKeepingLongIntegers(message)));
     const answer = new Promise((resolve) => {
       if (id === undefined) resolve(undefined);
       waiting.set(id, resolve);
@@ -87,7 +87,7 @@ function overHttp(port: HttpPort, path: string): Transport {
     let answeredCount = 0;
     /** A response may be a stream, in which the server sends requests of its own. Each is answered once, by a new POST. */
     const answerRequests = (soFar: string) => {
-      const answers = soFar.includes('"method"') ? messagesIn(soFar).flatMap((each) => answerTo(each) ?? []) : [];
+      const answers = soFar.includes('"method"') ? mcpMessagesIn(soFar).flatMap((each) => answerTo(each) ?? []) : [];
       for (const each of answers.slice(answeredCount))
         void port.prepare('POST', path, session, each).then((post) => post());
       answeredCount = answers.length;
@@ -96,9 +96,9 @@ function overHttp(port: HttpPort, path: string): Transport {
     return () => {
       const { answer, hangUp } = send();
       const response = answer.then((reply) => {
-        const found = responseIn(reply.text);
+        const found = mcpResponseIn(reply.text);
         const id = asText(reply.headers['mcp-session-id']);
-        const version = asText(fieldOf(found, 'result.protocolVersion'));
+        const version = asText(valueAtDottedName(found, 'result.protocolVersion'));
         if (id) session['mcp-session-id'] = id;
         if (version) session['mcp-protocol-version'] = version;
         return found;
@@ -124,14 +124,18 @@ function argumentsOf(
 
 /** Warns of each argument in the file that the tool does not declare, since the server may silently ignore it. */
 function lookUpArguments({ spec, lookups }: RunContext, tool: unknown): void {
-  const properties = fieldOf(tool, 'inputSchema.properties');
+  const properties = valueAtDottedName(tool, 'inputSchema.properties');
   if (!isObject(properties)) return;
   const declared = Object.keys(properties);
   for (const effect of spec.effects.filter(({ at }) => at === undefined))
-    for (const route of effect.routes.filter(({ path }) => path === fieldOf(tool, 'name')))
+    for (const route of effect.routes.filter(({ path }) => path === valueAtDottedName(tool, 'name')))
       for (const { name, path } of argumentsOf(effect, route, spec.key))
         if (!declared.includes(name))
-          lookups.miss(path, `the tool ${route.path} declares no "${name}"${nearestOf(name, declared)}`, false);
+          lookups.noteMissed(
+            path,
+            `the tool ${route.path} declares no "${name}"${nearestNameSuffix(name, declared)}`,
+            false,
+          );
 }
 
 export const mcpClient = (context: RunContext, server: ServerSpec): Client => new McpClient(context, server);
@@ -194,9 +198,9 @@ class McpClient implements Client {
       capabilities: {},
       clientInfo: CLIENT_INFO,
     });
-    this.isStateless = fieldOf(handshake, 'error') !== undefined;
+    this.isStateless = valueAtDottedName(handshake, 'error') !== undefined;
     if (this.isStateless) {
-      const versions = fieldOf(await this.request('server/discover', {}), 'result.supportedVersions');
+      const versions = valueAtDottedName(await this.request('server/discover', {}), 'result.supportedVersions');
       if (Array.isArray(versions) && versions.includes(STATELESS_VERSION)) return;
     }
     this.requireResult(handshake, 'initialize');
@@ -209,29 +213,29 @@ class McpClient implements Client {
     do {
       const response = await this.request('tools/list', cursor === undefined ? {} : { cursor });
       const page = this.requireResult(response, 'tools/list');
-      const tools = fieldOf(page, 'tools');
+      const tools = valueAtDottedName(page, 'tools');
       for (const tool of Array.isArray(tools) ? tools : []) {
-        this.hints.set(fieldOf(tool, 'name'), fieldOf(tool, 'annotations.idempotentHint'));
+        this.hints.set(valueAtDottedName(tool, 'name'), valueAtDottedName(tool, 'annotations.idempotentHint'));
         lookUpArguments(this.context, tool);
       }
-      cursor = fieldOf(page, 'nextCursor') ?? undefined;
+      cursor = valueAtDottedName(page, 'nextCursor') ?? undefined;
     } while (cursor !== undefined);
     this.requireToolsOfFile();
   }
 
   private requireToolsOfFile(): void {
     const routes = this.context.spec.effects.flatMap((effect) => (effect.at === undefined ? effect.routes : []));
-    const absent = routes.find(({ method, path }) => method === TOOL && !this.hints.has(path));
+    const absent = routes.find(({ method, path }) => method === MCP_TOOL_METHOD && !this.hints.has(path));
     if (absent === undefined) return;
     const names = [...this.hints.keys()].map(String);
-    const why = `the server has no tool ${absent.path}; it has ${names.join(', ')}${nearestOf(absent.path, names)}`;
+    const why = `the server has no tool ${absent.path}; it has ${names.join(', ')}${nearestNameSuffix(absent.path, names)}`;
     throw new CouldNotRun('adapter', why);
   }
 
   private requireResult(response: unknown, method: string): unknown {
-    const result = fieldOf(response, 'result');
+    const result = valueAtDottedName(response, 'result');
     if (result !== undefined) return result;
-    const why = asText(fieldOf(response, 'error.message')) ?? this.context.target?.lastOutput ?? '';
+    const why = asText(valueAtDottedName(response, 'error.message')) ?? this.context.target?.lastOutput ?? '';
     throw new CouldNotRun('target', `the server did not answer ${method}: ${why}`);
   }
 

@@ -9,7 +9,7 @@ import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Violation } from '../check/check.ts';
 import { caseId } from '../check/rules/index.ts';
 import type { RecordsSnapshot } from '../history/history.ts';
-import { type DriverObserver, readMidway, verdictAt, violationsWithoutRecords } from './readings.ts';
+import { type DriverObserver, readRecordsDuringRun, verdictAt, violationsWithoutRecords } from './readings.ts';
 import type { RunContext } from './run-context.ts';
 
 /**
@@ -31,7 +31,7 @@ export function skipSleepsIfFailed(
   if (context.grain !== 'exact') return;
   const { violations } = verdictAt(reading, context, observer);
   if (violations.length > 0 && violations.every(isFinal))
-    context.scheduler.loops.lostCases ??= violations.map(({ rule, name }) => caseId(rule, name));
+    context.scheduler.sleepLoops.lostCases ??= violations.map(({ rule, name }) => caseId(rule, name));
 }
 
 /** Looks for a duplicate at a provider. `record-watch.ts` looks at the program's own records. */
@@ -49,12 +49,12 @@ export class PermanentFailureWatch {
   async atRest(): Promise<void> {
     const { context, observer } = this;
     const { grain, scheduler, log } = context;
-    if (grain !== 'exact' || scheduler.loops.lostCases !== undefined) return;
-    const newEvents = log.landmarks.slice(this.checkedEventCount);
-    this.checkedEventCount = log.landmarks.length;
+    if (grain !== 'exact' || scheduler.sleepLoops.lostCases !== undefined) return;
+    const newEvents = log.significantEvents.slice(this.checkedEventCount);
+    this.checkedEventCount = log.significantEvents.length;
     const hasProviderChanged = newEvents.flatMap(changesIn).length > 0;
     if (!hasProviderChanged || !violationsWithoutRecords(context, observer).some(isIrreversibleDuplicate)) return;
-    const reading = await readMidway(context, observer);
+    const reading = await readRecordsDuringRun(context, observer);
     if (!(reading instanceof CouldNotRun)) skipSleepsIfFailed(reading, context, observer, isIrreversibleDuplicate);
   }
 }

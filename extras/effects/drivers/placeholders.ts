@@ -20,7 +20,7 @@ interface RunNames {
 }
 
 /** Returns the value of a placeholder, or undefined if the run has none. `name` has no braces, as in `order`, `database.url` or `bank.url`. */
-export function valueIn({ spec, deployment, here, order }: RunNames, name: string): unknown {
+export function placeholderValueIn({ spec, deployment, here, order }: RunNames, name: string): unknown {
   const { stores, site, dir, front } = deployment;
   const [, owner = '', part = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
   const store = stores.find(({ service }) => service.name === owner);
@@ -36,7 +36,7 @@ export function valueIn({ spec, deployment, here, order }: RunNames, name: strin
 function valueOfService({ service, dir, host: own }: Instance, part: string, { site }: Deployment): unknown {
   if (part === 'dir') return dir;
   if (service.kind !== 'server' || service.run === undefined) return part === 'port' ? own.port : undefined;
-  const { host, port } = site.topology.entranceOf(service.name);
+  const { host, port } = site.topology.relayAddressOf(service.name);
   return new Map<string, unknown>(Object.entries({ url: `http://${host}:${port}`, host, port })).get(part);
 }
 
@@ -58,7 +58,7 @@ export function withKeptNames(text: string, kept: Iterable<readonly [name: strin
  * With the nonce `3fa9c01b7e`, the order `order-3fa9c01b7ea` becomes `order-1a`, and the id `charge_3fa9c01b7e_1` becomes
  * `charge_1`. The nonce is also removed from ids in capitals, such as those of the PayPal preset.
  */
-export const scrubbedIn = ({ deployment, nonce }: RunNames, text: string): string =>
+export const withoutRunSpecificValues = ({ deployment, nonce }: RunNames, text: string): string =>
   text
     .replaceAll(deployment.dir, '{dir}')
     .replace(/finality_[\da-f]{20}_\d+/g, '{database.name}')

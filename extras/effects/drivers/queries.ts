@@ -4,11 +4,11 @@
  * here, `effect` is that step or query. A *local* route is a command or SQL, which the harness runs itself.
  */
 
-import { countListedEffects, type Listed } from '../../../conformance/harness/effects-file/items.ts';
-import { placeOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import { countListedEffects, type ListedEffects } from '../../../conformance/harness/effects-file/items.ts';
+import { placeInFileText } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   type GivenStep,
-  isLocal,
+  isCommandOrSql,
   needsId,
   ownServiceAt,
   type RouteSpec,
@@ -17,7 +17,13 @@ import {
 } from '../../../conformance/harness/effects-file/spec.ts';
 import type { SightedValue, Sighting } from '../../../conformance/harness/events/records.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { filledText, jsonIn, placeholdersIn, pointedAt, type Values } from '../../../conformance/io/values.ts';
+import {
+  type PlaceholderLookup,
+  parseUntrustedJson,
+  placeholdersIn,
+  textWithPlaceholdersFilled,
+  valueAtJsonPointer,
+} from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 import type { RecordReading } from '../history/history.ts';
@@ -47,7 +53,7 @@ export class SetupStepFailed extends CouldNotRun {
 }
 
 /** Waits for work that takes steps of `given`. Returns false if one of them fails, or if the work itself returns false. */
-export async function succeedsWithSetup(work: Promise<unknown>): Promise<boolean> {
+export async function succeedsUnlessSetupFails(work: Promise<unknown>): Promise<boolean> {
   try {
     return (await work) !== false;
   } catch (error) {
@@ -60,7 +66,7 @@ export async function succeedsWithSetup(work: Promise<unknown>): Promise<boolean
 export async function readRecord(
   session: ClientSession,
   order: ClientOrder,
-): Promise<(RecordReading & Listed) | undefined> {
+): Promise<(RecordReading & ListedEffects) | undefined> {
   const { effect, customer, ids } = order;
   const list = routeOf(effect, 'list');
   if (list === undefined) return undefined;
@@ -86,7 +92,10 @@ function isAboutOwnOrder({ server }: ClientSession, { customer }: ClientOrder, l
 }
 
 /** Reads the list for each of the orders that it can be asked about, for the tracer of a replayed failure. */
-export async function sightOf(session: ClientSession, orders: readonly ClientOrder[]): Promise<Sighting['values']> {
+export async function readListForTracer(
+  session: ClientSession,
+  orders: readonly ClientOrder[],
+): Promise<Sighting['values']> {
   const values = new Map<string, SightedValue>();
   for (const order of orders) {
     const found = await readRecord(session, order);
@@ -96,20 +105,20 @@ export async function sightOf(session: ClientSession, orders: readonly ClientOrd
 }
 
 /** Runs a command, or a query to the database. */
-export async function askLocally(
+export async function runCommandOrSql(
   context: RunContext,
   name: string,
   { run = '', sql, at }: RouteSpec,
-  values: Values,
+  values: PlaceholderLookup,
 ): Promise<Pick<ServerResponseData, 'text' | 'json'>> {
   const database = context.deployment.databaseAt(at);
   if (sql !== undefined && database !== undefined) {
-    context.watchdog.watch(`the query of ${name}`, false);
+    context.watchdog.startTimeLimit(`the query of ${name}`, false);
     return context.until(database.query(name, sql, values));
   }
-  const key = JSON.stringify([name, filledText(run, values), values('order'), values('id')]);
+  const key = JSON.stringify([name, textWithPlaceholdersFilled(run, values), values('order'), values('id')]);
   const text = await context.outputs.outputOf(key, () => context.helper(name, run, values, 1, at));
-  return { text, json: jsonIn(text) };
+  return { text, json: parseUntrustedJson(text) };
 }
 
 /** Sends a step (`do`) or a query (`list`). The log may note when that happened, as a span of the harness, but gets no event. */
@@ -122,18 +131,18 @@ async function sendStepOrQuery(
   const message = session.requests.message(order, verb);
   const { at, place } = order.effect;
   if (context.tracer?.isReading !== true) await context.supervisor.ensureRunning();
-  if (isLocal(message.route)) {
-    const asked = askLocally(context, place?.join('/') ?? 'list', message.route, message.values);
+  if (isCommandOrSql(message.route)) {
+    const asked = runCommandOrSql(context, place?.join('/') ?? 'list', message.route, message.values);
     const isCommand = message.route.run !== undefined;
-    const output = await (isCommand ? context.log.aside(verb === 'do' ? 'given' : 'query', asked) : asked);
+    const output = await (isCommand ? context.log.recordHarnessSpan(verb === 'do' ? 'given' : 'query', asked) : asked);
     return { status: 200, ...output };
   }
   /** A step with `at` goes to the mock of that provider, and not to the program. */
   const client = at === undefined ? session.clientFor(message.route) : httpClient(context, {});
   const addressed = at === undefined ? message : { ...message, receiver: mockAt(at, context) };
-  context.watchdog.watch(`the request ${routeText(message.route)}`);
+  context.watchdog.startTimeLimit(`the request ${routeText(message.route)}`);
   const answer = context.until((await client.prepare(addressed))().answer);
-  return verb === 'do' ? context.log.aside('given', answer) : answer;
+  return verb === 'do' ? context.log.recordHarnessSpan('given', answer) : answer;
 }
 
 function mockAt(name: string, { site }: RunContext): Receiver {
@@ -147,15 +156,16 @@ export async function takeSetupStep(session: ClientSession, order: ClientOrder):
   const { route, values } = session.requests.message(order, 'do');
   const answer = await sendStepOrQuery(session, order, 'do');
   const reply = { ...answer, status: answer.status ?? 500 };
-  const isOfProgram = effect.at === undefined && !isLocal(route);
-  const meaning = meaningOf(reply, isOfProgram ? session.responses.meaningsOf(route) : [route], values);
+  const isOfProgram = effect.at === undefined && !isCommandOrSql(route);
+  const meaning = meaningOf(reply, isOfProgram ? session.responses.matchersOf(route) : [route], values);
   const doesStatusDecide = meaning === undefined && route.done === undefined;
   const isDone = meaning === 'done' || (doesStatusDecide && reply.status < 400);
   const how = answer.status === null ? 'got no reply' : `was answered ${describeResponse(reply)}`;
-  if (!isDone) throw new SetupStepFailed(placeOf(session.context.spec, effect.place ?? []), how);
+  if (!isDone) throw new SetupStepFailed(placeInFileText(session.context.spec, effect.place ?? []), how);
   if (isOfProgram) customer?.takeCookies(ownServiceAt(route.at, session.context.spec).name, answer);
-  session.responses.keep(order, route, answer);
-  for (const name of Object.keys(route.keep ?? {})) session.context.keptBySteps.push([name, customer?.value(name)]);
+  session.responses.saveValuesForCustomer(order, route, answer);
+  for (const name of Object.keys(route.keep ?? {}))
+    session.context.valuesSavedBySetup.push([name, customer?.value(name)]);
   return answer;
 }
 
@@ -176,7 +186,7 @@ export async function logInAgain(session: ClientSession, order: ClientOrder, log
     /** A page that comes just before some action may need what that action's predecessors keep. */
     if (!session.requests.canSend({ ...order, effect: step })) continue;
     /** A step with `once` was taken for all customers together, and not by this one. */
-    const staff = step.once ? order.customer?.staff : undefined;
+    const staff = step.once ? order.customer?.sharedSetupCustomer : undefined;
     await takeSetupStep(session, {
       ...order,
       effect: step,
@@ -213,8 +223,8 @@ export async function invariantValue(session: ClientSession, order: ClientOrder)
   const { text, json } = await runQuery(session, order);
   const pointer = routeOf(invariant, 'list')?.each;
   if (pointer === undefined) return json === undefined ? text.trim() : json;
-  const value = pointedAt(json, pointer);
+  const value = valueAtJsonPointer(json, pointer);
   if (value !== undefined) return value;
-  const place = placeOf(session.context.spec, invariant.place ?? []);
+  const place = placeInFileText(session.context.spec, invariant.place ?? []);
   throw new CouldNotRun('adapter', `${place}: the answer for ${invariant.name} has nothing at "${pointer}"`);
 }

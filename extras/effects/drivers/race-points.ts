@@ -11,9 +11,9 @@
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FaultName, FlowFaultName } from '../../../conformance/harness/search/faults.ts';
-import { jobsOf } from '../clock/jobs.ts';
-import { gapBefore } from '../history/gaps.ts';
-import { isAtTransaction, parsePoint, withCompanion } from '../history/points.ts';
+import { scheduledJobsOf } from '../clock/jobs.ts';
+import { clientWaitBefore } from '../history/gaps.ts';
+import { isAtSqliteTransaction, parsePoint, placeWithCompanion } from '../history/points.ts';
 import { newClientOrder } from './client-order.ts';
 import type { ActionAttempt } from './client-pool.ts';
 import { type ConcurrentRequest, concurrentRequestsFor, isSentByClient } from './concurrent-requests.ts';
@@ -33,13 +33,13 @@ export class RacePoints {
   /** The sequence is: time passes, then the concurrent request is sent, and only then the tested one. */
   readonly isBeforeRequest: boolean;
   /** The request that has become due. A run has at most one. */
-  met: ConcurrentRequest | undefined;
+  dueRequest: ConcurrentRequest | undefined;
   private readonly session: ClientSession;
   private readonly tested: ActionAttempt;
   private readonly candidates: readonly ConcurrentRequest[];
 
   constructor(session: ClientSession, tested: ActionAttempt) {
-    const { spec, root, schedule, beside } = session.context;
+    const { spec, root, schedule, preparedRequestName: beside } = session.context;
     this.session = session;
     this.tested = tested;
     this.candidates = concurrentRequestsFor(tested.effect, spec, root);
@@ -62,19 +62,19 @@ export class RacePoints {
    * returns true.
    */
   isDue(place: string, way: FlowFaultName, heldLabel = ''): boolean {
-    if (this.met !== undefined) return false;
+    if (this.dueRequest !== undefined) return false;
     const { faults, log } = this.session.context;
     /** While time passes, the harness reads the books, which a transaction that is held could keep it from. */
     const faultsFor = (request: ConcurrentRequest) =>
-      this.faultsFor(request, way).filter((fault) => fault !== 'time-passes' || !isAtTransaction(place));
-    const possible = this.candidates.filter((request) => faultsFor(request).length > 0 && this.canMeet(request));
-    this.met = possible.find(
-      (request) => faults.offer(withCompanion(place, request.name), faultsFor(request)) !== undefined,
+      this.faultsFor(request, way).filter((fault) => fault !== 'time-passes' || !isAtSqliteTransaction(place));
+    const possible = this.candidates.filter((request) => faultsFor(request).length > 0 && this.canBeSentNow(request));
+    this.dueRequest = possible.find(
+      (request) => faults.offer(placeWithCompanion(place, request.name), faultsFor(request)) !== undefined,
     );
-    if (this.met === undefined) return false;
+    if (this.dueRequest === undefined) return false;
     const when = { followed: 'after it', together: 'at the same moment', rival: `while it holds ${heldLabel}` }[way];
     /** After a delay the fault is `time-passes`, which the clock notes itself. */
-    if (!this.isAfterDelay) log.noteInjection(way, `it sends ${this.met.name} ${when}`);
+    if (!this.isAfterDelay) log.noteInjection(way, `it sends ${this.dueRequest.name} ${when}`);
     return true;
   }
 
@@ -85,16 +85,16 @@ export class RacePoints {
   isDueWhilePending(): boolean {
     const { faults, spec } = this.session.context;
     const action = this.tested.effect;
-    if (this.met !== undefined || !mayQueueJob(action, spec)) return false;
+    if (this.dueRequest !== undefined || !mayQueueJob(action, spec)) return false;
     const mayComeThen = (request: ConcurrentRequest) =>
       request.faults.includes('rival') &&
       isSentByClient(request) &&
       request.kind !== 'webhook' &&
       (hasWorker(spec) || undoesAction(request.action, action));
-    this.met = this.candidates
+    this.dueRequest = this.candidates
       .filter(mayComeThen)
-      .find(({ name }) => faults.offer(withCompanion(PENDING_JOB, name), ['rival']) !== undefined);
-    return this.met !== undefined;
+      .find(({ name }) => faults.offer(placeWithCompanion(PENDING_JOB, name), ['rival']) !== undefined);
+    return this.dueRequest !== undefined;
   }
 
   /** Whether the customer has sent this request before, as the tested action or on the way to it. */
@@ -104,18 +104,18 @@ export class RacePoints {
   }
 
   /** Whether the request can be sent at this moment. */
-  canMeet(request: ConcurrentRequest): boolean {
+  canBeSentNow(request: ConcurrentRequest): boolean {
     const { context, deliveries, requests } = this.session;
     if (context.time?.isTooLateToRepeat(0) && this.isRepeat(request)) return false;
-    if (request.kind === 'webhook') return deliveries.isOpen;
+    if (request.kind === 'webhook') return deliveries.isWebhookInProgress;
     if (request.kind === 'payment') return context.provider.pages.hasUnpaid;
     if (request.kind === 'next') {
       const { outcomes, isPending, customer } = this.tested;
       if (outcomes.do === 'ok' || isPending === true) return true;
-      const isOnlyRival = gapBefore(request.name, context.gaps) === 'running';
+      const isOnlyRival = clientWaitBefore(request.name, context.gaps) === 'running';
       return isOnlyRival && requests.canSend(newClientOrder(customer, request.action));
     }
-    const needsWithheldWebhook = request === this.planned && request.isLate === true;
+    const needsWithheldWebhook = request === this.planned && request.isLateWebhook === true;
     return !needsWithheldWebhook || deliveries.hasWithheld;
   }
 
@@ -133,7 +133,7 @@ export class RacePoints {
      * A delay adds nothing before a scheduled job, which runs anyway while time passes. Nor does it before a customer's first
      * action.
      */
-    const isJob = jobsOf(spec).some(({ name }) => name === request.name);
+    const isJob = scheduledJobsOf(spec).some(({ name }) => name === request.name);
     const isDelayPointless = isJob || (way === 'together' && action.after.length === 0);
     return isDelayPointless ? [way] : [way, ...delays];
   }

@@ -30,9 +30,15 @@ export async function becomesReady(run: RunParts, instance: Instance, program: P
     isReady ||= await takesRequests(instance);
   };
   const isOver = () => isReady || !program.isRunning;
-  return scheduler.holding(async (waiter) => {
+  return scheduler.withClockHeld(async (waiter) => {
     while (!isOver() && !signal.aborted && leftMs > 0 && preciseTime() < giveUpAt) {
-      const wait: WaitOptions = { mostMs: leftMs, until: run.pause(POLL_MS), atRest: poll, isOver, mayEndRestless: true };
+      const wait: WaitOptions = {
+        mostMs: leftMs,
+        until: run.pause(POLL_MS),
+        atRest: poll,
+        isOver,
+        mayEndWhileBusy: true,
+      };
       leftMs -= (await waiter.advance(wait)).passedMs;
       /** `disturbed` restarts the time limit of an open request, so that this wait does not count against it. */
       run.disturbed(0);

@@ -3,12 +3,12 @@
  * The waits use that to decide whether waiting longer could help. It is never the run's verdict.
  */
 
-import { isLocal, queriesOf } from '../../../conformance/harness/effects-file/spec.ts';
+import { isCommandOrSql, queriesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { isSql } from '../../../conformance/harness/events/records.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { check, type Verdict, type Violation } from '../check/check.ts';
 import type { ClientOperation, RecordsSnapshot } from '../history/history.ts';
-import { countedEffectsOf } from '../history/writers.ts';
+import { checkedEffectsOf } from '../history/writers.ts';
 import type { ClientHistory } from './driver.ts';
 import type { RunParts } from './run-parts.ts';
 
@@ -18,19 +18,19 @@ export interface DriverRecordAccess {
   recorded(): ClientHistory;
   read(moment: RecordsSnapshot['moment']): Promise<RecordsSnapshot>;
   /** Adds a reading to the history. */
-  keep(snapshot: RecordsSnapshot): void;
+  addSnapshot(snapshot: RecordsSnapshot): void;
   /** The program cannot go on, because the harness keeps something back: a payment, a buyer's return, or a webhook. */
-  isKeepingBack(): boolean;
+  isProgramWaitingForHarness(): boolean;
 }
 
 export interface DriverObserver extends DriverRecordAccess {
   /** Restarts the server if it has ended, and delivers the webhooks that are due. */
-  tend(): Promise<void>;
+  ensureRunningAndDeliver(): Promise<void>;
 }
 
 /** Returns the books, lists and invariants of the file. An effect with `at` is counted at that provider, and needs no query. */
-export const recordsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
-  ...countedEffectsOf(spec).filter(({ at }) => at === undefined),
+export const booksListsAndInvariantsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
+  ...checkedEffectsOf(spec).filter(({ at }) => at === undefined),
   ...spec.always,
 ];
 
@@ -38,23 +38,25 @@ export const recordsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
  * Reads all records. It returns the error if a query fails, as it may until a job has made what it reads. Sums, and invariants with `eventually`,
  * are read only with the moment `end`.
  */
-export async function readMidway(
+export async function readRecordsDuringRun(
   context: RunParts,
   observer: DriverObserver,
   moment: 'idle' | 'end' = 'idle',
 ): Promise<RecordsSnapshot | CouldNotRun> {
   const { faults, log, watchdog } = context;
   const read = () => observer.read(moment);
-  const records = recordsOf(context).flatMap(queriesOf);
+  const records = booksListsAndInvariantsOf(context).flatMap(queriesOf);
   try {
     if (records.every(isSql)) return await read();
-    const asksProgram = records.some(({ routes }) => routes.some((route) => route.verb === 'list' && !isLocal(route)));
-    return await log.aside('query', faults.duringQuery(read, asksProgram));
+    const asksProgram = records.some(({ routes }) =>
+      routes.some((route) => route.verb === 'list' && !isCommandOrSql(route)),
+    );
+    return await log.recordHarnessSpan('query', faults.duringQuery(read, asksProgram));
   } catch (error) {
     if (error instanceof CouldNotRun) return error;
     throw error;
   } finally {
-    watchdog.stopWatching();
+    watchdog.stopTimeLimit();
   }
 }
 

@@ -7,14 +7,14 @@
  * path of the file.
  */
 import type { Action, EffectSpec, Invariant } from '../../../conformance/harness/effects-file/spec.ts';
-import { isNothing, oneLine, type Sighting } from '../../../conformance/harness/events/records.ts';
+import { isEmptyResult, oneLine, type Sighting } from '../../../conformance/harness/events/records.ts';
 import { stateOf } from '../history/counts.ts';
 import type { InvariantReading, RecordReading, RecordsSnapshot } from '../history/history.ts';
-import { isComplete, movesOf } from '../history/sums.ts';
-import { unseen } from '../history/unseen.ts';
+import { hasAllTermValues, termChangesOf } from '../history/sums.ts';
+import { notSeenLine } from '../history/unseen.ts';
 import { newClientOrder } from './client-order.ts';
 import type { Customer } from './customer.ts';
-import { invariantValue, readRecord, sightOf } from './queries.ts';
+import { invariantValue, readListForTracer, readRecord } from './queries.ts';
 import type { RunContext } from './run-context.ts';
 import type { ClientSession } from './session.ts';
 import { readSum } from './sums.ts';
@@ -47,7 +47,7 @@ export class RecordReader {
     for (const { name, place = [], unchangedAfter } of spec.always) {
       const hasFirstValue = this.start?.invariants.some((each) => each.name === name);
       if (unchangedAfter !== undefined && !hasFirstValue)
-        lookups.miss([...place, 'unchangedAfter'], `${name} needs a value that no step has kept`, true);
+        lookups.noteMissed([...place, 'unchangedAfter'], `${name} needs a value that no step has kept`, true);
     }
     /** A saga is rightly unbalanced until it has ended. */
     const due = spec.always.filter(({ eventually, terms }) => moment !== 'idle' || (!eventually && !terms));
@@ -55,17 +55,22 @@ export class RecordReader {
   }
 
   /** Checks the sums in the last reading of a run. A sum whose terms never change would hold whatever the program does. */
-  lookUpSums({ invariants }: RecordsSnapshot): void {
+  reportUncheckedSums({ invariants }: RecordsSnapshot): void {
     const { lookups, isFaultless } = this.context;
     for (const last of invariants.filter(({ terms }) => terms !== undefined)) {
       const { name } = last;
       const first = this.start?.invariants.find((each) => each.name === name);
       if (first === undefined) continue;
-      if (!isComplete(last)) this.context.unseen.push(unseen('sum-unread', { sum: name }));
+      if (!hasAllTermValues(last)) this.context.unseen.push(notSeenLine('sum-unread', { sum: name }));
       if (!isFaultless) continue;
       const remedy = 'give it a term for each place that an action takes from, or adds to';
-      if (movesOf(first, last).some(({ from, to }) => from !== to)) lookups.find(['always', name, 'sum']);
-      else lookups.miss(['always', name, 'sum'], `no term of ${name} moved in any run without faults: ${remedy}`, true);
+      if (termChangesOf(first, last).some(({ from, to }) => from !== to)) lookups.noteFound(['always', name, 'sum']);
+      else
+        lookups.noteMissed(
+          ['always', name, 'sum'],
+          `no term of ${name} moved in any run without faults: ${remedy}`,
+          true,
+        );
     }
   }
 
@@ -76,17 +81,17 @@ export class RecordReader {
   }
 
   /** Returns what one book or invariant says at the moment, by order. An invariant belongs to no order, and has the key ''. */
-  async sight(record: EffectSpec, customers: readonly Customer[]): Promise<Sighting['values']> {
+  async readRecordForTracer(record: EffectSpec, customers: readonly Customer[]): Promise<Sighting['values']> {
     const invariant = this.context.spec.always.find((each) => each === record);
     if (invariant === undefined) {
       const orders = customers.map((customer) => newClientOrder(customer, record));
-      return sightOf(this.session, orders);
+      return readListForTracer(this.session, orders);
     }
     const values = (await this.readInvariants([invariant], customers)).map(({ value }) => value);
     if (values.length === 0) return new Map();
     if ((invariant.unchangedAfter ?? invariant.terms) !== undefined)
       return new Map([['', { text: oneLine(values[0]) }]]);
-    const isBroken = !values.every(isNothing);
+    const isBroken = !values.every(isEmptyResult);
     return new Map([['', { text: isBroken ? 'broken' : 'true', isBroken }]]);
   }
 
@@ -122,8 +127,8 @@ export class RecordReader {
     const { lookups } = this.context;
     const { name, place = [] } = query;
     const canSend = this.session.requests.canSend(newClientOrder(customer, query));
-    if (canSend) lookups.find(place);
-    else lookups.miss(place, `${name} was never read: it needs a value that no answer had`, true);
+    if (canSend) lookups.noteFound(place);
+    else lookups.noteMissed(place, `${name} was never read: it needs a value that no answer had`, true);
     return canSend;
   }
 }

@@ -10,15 +10,15 @@ import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Violation } from '../check/check.ts';
-import { Turns } from '../clock/turns.ts';
+import { WorkTurnCounter } from '../clock/turns.ts';
 import type { WaitProgress } from '../clock/wait-progress.ts';
 import { repairTimeOf } from '../file/queries.ts';
 import type { RecordsSnapshot } from '../history/history.ts';
 import { hasPolledInVain } from '../history/jobs.ts';
 import { skipSleepsIfFailed } from './permanent-failure.ts';
-import { type DriverObserver, readMidway, recordsOf, violationsAt } from './readings.ts';
+import { booksListsAndInvariantsOf, type DriverObserver, readRecordsDuringRun, violationsAt } from './readings.ts';
 import type { RunContext } from './run-context.ts';
-import { deliverLateCalls, recover } from './settling.ts';
+import { deliverLateCalls, runRecoverCommand } from './settling.ts';
 
 const isDoubleInRecord = ({ rule, account }: Violation): boolean =>
   rule === 'SAGA-DOUBLE' && account?.isAtProvider === false;
@@ -31,7 +31,7 @@ export class RecordWatch {
   dueAtMs = 0;
   private readonly context: RunContext;
   private readonly observer: DriverObserver;
-  private readonly turns: Turns | undefined;
+  private readonly turns: WorkTurnCounter | undefined;
   /** The invariants that every reading has found false. */
   private alwaysFalse: readonly (string | null)[] | undefined;
   private lastTurnAtMs = 0;
@@ -42,7 +42,8 @@ export class RecordWatch {
   constructor(context: RunContext, observer: DriverObserver) {
     this.context = context;
     this.observer = observer;
-    this.turns = recordsOf(context).length > 0 ? new Turns(context.deployment.dir) : undefined;
+    this.turns =
+      booksListsAndInvariantsOf(context).length > 0 ? new WorkTurnCounter(context.deployment.dir) : undefined;
   }
 
   /** The scheduler calls this whenever the program is idle. */
@@ -56,8 +57,8 @@ export class RecordWatch {
     else if (passedMs < this.dueAtMs) return;
 
     /** A false invariant may be one that time alone repairs. */
-    if (this.falseSinceMs !== undefined) context.outputs.forget();
-    const reading = await readMidway(context, observer);
+    if (this.falseSinceMs !== undefined) context.outputs.clearCache();
+    const reading = await readRecordsDuringRun(context, observer);
     turns?.ignoreFilesSoFar();
     const repairMs = repairTimeOf(context.spec);
     /** A job that leaves no trace may still be at work after a turn, so the records are then read once more. */
@@ -65,7 +66,7 @@ export class RecordWatch {
     this.dueAtMs = this.lastTurnAtMs > 0 && readAgainAtMs > passedMs ? readAgainAtMs : Infinity;
     if (reading instanceof CouldNotRun) return this.noteUnreadable(reading);
     /** A hold may rightly expire from now on, and this reading shows whether it was there. */
-    observer.keep({ ...reading, moment: 'before-clock' });
+    observer.addSnapshot({ ...reading, moment: 'before-clock' });
     if (turns === undefined) return this.stop();
 
     const violations = violationsAt(reading, context, observer);
@@ -96,16 +97,16 @@ export class RecordWatch {
     const [{ phase }, eventCount] = [log, context.events.length];
     await faults.within(null, async () => {
       await deliverLateCalls(context);
-      await recover(context);
+      await runRecoverCommand(context);
     });
     log.phase = phase;
     const hasAnythingHappened = spec.recover !== undefined || context.events.length > eventCount;
-    const after = hasAnythingHappened ? await readMidway(context, observer) : reading;
+    const after = hasAnythingHappened ? await readRecordsDuringRun(context, observer) : reading;
     if (after instanceof CouldNotRun) return this.noteUnreadable(after);
     const counted = areInvariantsDue ? after : { ...after, invariants: [] };
     const isStillWrong = (violation: Violation) => isDoubleInRecord(violation) || isBrokenInvariant(violation);
     if (!violationsAt(counted, context, observer).some(isStillWrong)) return;
-    observer.keep(counted);
+    observer.addSnapshot(counted);
     skipSleepsIfFailed(counted, context, observer, isStillWrong);
     this.stop();
   }
@@ -126,6 +127,6 @@ export class RecordWatch {
 
   private noteUnreadable({ message }: CouldNotRun): void {
     const text = `the records could not be read before time passed, so a violation that expires is not seen: ${message}`;
-    this.context.lookups.miss(['clock'], text, false);
+    this.context.lookups.noteMissed(['clock'], text, false);
   }
 }

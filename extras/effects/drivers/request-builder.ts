@@ -14,10 +14,10 @@ import {
   serverAt,
   type WritingVerb,
 } from '../../../conformance/harness/effects-file/spec.ts';
-import { filledText, placeholdersIn, type Values } from '../../../conformance/io/values.ts';
+import { type PlaceholderLookup, placeholdersIn, textWithPlaceholdersFilled } from '../../../conformance/io/values.ts';
 import { type ClientRequestData, payloadOf, sentPathOf } from './client.ts';
-import type { ClientOrder, Variation } from './client-order.ts';
-import { keyIn } from './keys.ts';
+import type { ClientOrder, RequestVariation } from './client-order.ts';
+import { keyInForm } from './keys.ts';
 import type { RunContext } from './run-context.ts';
 
 const NOT_ALLOWED_IN_HEADER = /[^\t -~\x80-\xff]/gu;
@@ -51,12 +51,12 @@ export class RequestBuilder {
   }
 
   /** Builds the request for one verb of an order. A `variation` replaces its key or its payload. */
-  message(order: ClientOrder, verb: WritingVerb | 'list', variation: Variation = {}): ClientRequestData {
+  message(order: ClientOrder, verb: WritingVerb | 'list', variation: RequestVariation = {}): ClientRequestData {
     const { spec, deployment } = this.context;
     const route = requiredRoute(order.effect, verb);
     const usualKey = spec.key === undefined || verb === 'list' ? null : `${order.name}-${order.keyName ?? verb}`;
     const plainKey = variation.key ?? usualKey;
-    const key = plainKey && keyIn(this.keyForm, plainKey);
+    const key = plainKey && keyInForm(this.keyForm, plainKey);
     const values = this.valuesFor(order, key);
     const payload = variation.payload ?? payloadOf(route, values);
     /** The payload and the kept values may contain secrets, which reports must hide. */
@@ -82,14 +82,19 @@ export class RequestBuilder {
   }
 
   /** What the customer has kept comes first, then the order's own values, then those of the run. */
-  private valuesFor({ name, ids, customer }: ClientOrder, key: string | null): Values {
-    const own: Readonly<Record<string, unknown>> = { order: name, 'order.uuid': keyIn('uuid', name), id: ids[0], key };
+  private valuesFor({ name, ids, customer }: ClientOrder, key: string | null): PlaceholderLookup {
+    const own: Readonly<Record<string, unknown>> = {
+      order: name,
+      'order.uuid': keyInForm('uuid', name),
+      id: ids[0],
+      key,
+    };
     return (placeholder) =>
       customer?.value(placeholder) ??
       (Object.hasOwn(own, placeholder) ? own[placeholder] : this.context.values(placeholder));
   }
 
-  private headersFor(order: ClientOrder, route: RouteSpec, values: Values): Record<string, string> {
+  private headersFor(order: ClientOrder, route: RouteSpec, values: PlaceholderLookup): Record<string, string> {
     const { customer, effect } = order;
     const service = ownServiceAt(route.at, this.context.spec).name;
     const server = serverAt(route.at, this.context.spec);
@@ -101,7 +106,7 @@ export class RequestBuilder {
     const headers: Record<string, string> = {};
     for (const [name, text] of Object.entries<string | undefined>({ ...common, ...route.headers }))
       if (text !== undefined && this.missingValuesIn(text, order).length === 0)
-        headers[name] = filledText(text, values).replace(NOT_ALLOWED_IN_HEADER, encodeURIComponent);
+        headers[name] = textWithPlaceholdersFilled(text, values).replace(NOT_ALLOWED_IN_HEADER, encodeURIComponent);
     return headers;
   }
 }

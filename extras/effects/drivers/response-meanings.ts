@@ -11,7 +11,13 @@ import {
   type ResponseMatcher,
 } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { filled, filledText, isObject, pointedAt, type Values } from '../../../conformance/io/values.ts';
+import {
+  isObject,
+  type PlaceholderLookup,
+  textWithPlaceholdersFilled,
+  valueAtJsonPointer,
+  withPlaceholdersFilled,
+} from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 
@@ -40,17 +46,19 @@ function fits(
   meaning: Meaning,
   { status, text, location, ...pointers }: ResponseMatcher,
   reply: CompleteResponse,
-  values: Values,
+  values: PlaceholderLookup,
 ): boolean {
   /** `wanted` is one value, or a list of alternatives. */
   const hasValue = ([pointer, wanted]: readonly [string, unknown]) => {
-    const found = pointedAt(reply.json, pointer);
-    return [wanted].flat().some((each) => (each === '*' ? !isEmpty(found) : filled(each, values) === (found ?? null)));
+    const found = valueAtJsonPointer(reply.json, pointer);
+    return [wanted]
+      .flat()
+      .some((each) => (each === '*' ? !isEmpty(found) : withPlaceholdersFilled(each, values) === (found ?? null)));
   };
   return (
     (status === undefined ? mayMean(meaning, reply.status) : [status].flat().includes(reply.status)) &&
-    (text === undefined || reply.text.includes(filledText(text, values))) &&
-    (location === undefined || reply.location?.includes(filledText(location, values)) === true) &&
+    (text === undefined || reply.text.includes(textWithPlaceholdersFilled(text, values))) &&
+    (location === undefined || reply.location?.includes(textWithPlaceholdersFilled(location, values)) === true) &&
     Object.entries(pointers).every(hasValue)
   );
 }
@@ -62,14 +70,14 @@ type MatcherSource = Meanings & { readonly graphql?: string | undefined };
 export function meaningOf(
   reply: CompleteResponse,
   sources: readonly MatcherSource[],
-  values: Values,
+  values: PlaceholderLookup,
 ): Meaning | undefined {
   const matchersFor = (meaning: Meaning) => sources.flatMap((source) => source[meaning] ?? []);
   const matched = MEANING_NAMES.find((meaning) =>
     matchersFor(meaning).some((matcher) => fits(meaning, matcher, reply, values)),
   );
   const isGraphql = sources.some(({ graphql }) => graphql !== undefined);
-  if (!isGraphql || isEmpty(pointedAt(reply.json, '/errors'))) return matched;
+  if (!isGraphql || isEmpty(valueAtJsonPointer(reply.json, '/errors'))) return matched;
   /** A GraphQL error does not prove that nothing happened. So a matcher counts then only if the file has one for `/errors`. */
   const fileReadsErrors = JSON.stringify(sources).includes('"/errors');
   return matched !== undefined && fileReadsErrors ? matched : 'unknown';
@@ -79,14 +87,14 @@ export function meaningOf(
 const MAY_DEMAND = [400, 401, 403, 422, 428];
 
 /** Returns what an error says the request lacks, a signature or an idempotency key, since a field of the file can put that right. */
-export function demandOf({ status, text }: CompleteResponse): CallEvent['demands'] {
+export function missingRequestPartIn({ status, text }: CompleteResponse): CallEvent['demands'] {
   if (!MAY_DEMAND.includes(status)) return undefined;
   if (/signature|hmac/i.test(text)) return 'signature';
   return /idempoten|key.*uuid|uuid.*key/is.test(text) ? 'key' : undefined;
 }
 
 /** Asks the user to say in the file what a response means. `matcher` is one that would fit it. */
-export function askForMeaning(seen: string, matcher?: object): string {
+export function textAskingForMatcher(seen: string, matcher?: object): string {
   const example = matcher === undefined ? '' : `, by a sign such as ${excerpt(JSON.stringify(matcher))}`;
   return `${seen}: say what this answer means, under "done", "failed", "pending" or "unknown" of its request${example}`;
 }

@@ -7,7 +7,7 @@
  */
 
 import type { Meanings } from '../../../conformance/harness/effects-file/answer-schema.ts';
-import { nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import { nearestNameSuffix } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   type EffectSpec,
   isCreating,
@@ -19,20 +19,20 @@ import {
 } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent, CallOutcome } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { stateIn } from '../../../conformance/io/listing.ts';
-import { asText, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { stateOfListedItem } from '../../../conformance/io/listing.ts';
+import { asText, leavesOf, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 import type { ServerResponseData } from './client.ts';
 import type { ClientOrder } from './client-order.ts';
 import type { RequestBuilder } from './request-builder.ts';
 import {
-  askForMeaning,
   type CompleteResponse,
-  demandOf,
   describeResponse,
   isRedirect,
   meaningOf,
+  missingRequestPartIn,
+  textAskingForMatcher,
 } from './response-meanings.ts';
 import { shapeOf } from './response-shapes.ts';
 import type { RunContext } from './run-context.ts';
@@ -62,19 +62,19 @@ export class ResponseReader {
   }
 
   /** The matchers for the responses to this route: its own, and those that the file has for all. */
-  meaningsOf(route: RouteSpec): readonly Meanings[] {
+  matchersOf(route: RouteSpec): readonly Meanings[] {
     return [route, this.context.spec.answers ?? {}];
   }
 
   /** Gives the customer the values that the route is to `keep`. */
-  keep({ customer, effect }: ClientOrder, route: RouteSpec, answer: ServerResponseData): void {
+  saveValuesForCustomer({ customer, effect }: ClientOrder, route: RouteSpec, answer: ServerResponseData): void {
     const { lookups } = this.context;
-    const missing = customer?.keep(route, answer) ?? [];
+    const missing = customer?.saveValuesFrom(route, answer) ?? [];
     for (const [name, source] of Object.entries(route.keep ?? {})) {
       const path = [...(effect.place ?? []), 'keep', name];
       if (missing.includes(name))
-        lookups.miss(path, `the answer has nothing at "${source}": ${excerpt(answer.text)}`, true);
-      else lookups.find(path);
+        lookups.noteMissed(path, `the answer has nothing at "${source}": ${excerpt(answer.text)}`, true);
+      else lookups.noteFound(path);
     }
   }
 
@@ -86,14 +86,14 @@ export class ResponseReader {
     reply: ServerResponseData & CompleteResponse,
   ): boolean {
     const { route, values } = this.requests.message(order, verb);
-    const meaning = meaningOf(reply, this.meaningsOf(route), values);
+    const meaning = meaningOf(reply, this.matchersOf(route), values);
     const outcome = meaning === undefined ? this.outcomeByStatus(order.effect, verb, reply) : OUTCOME_OF[meaning];
-    const id = isCreating(verb) ? asText(pointedAt(reply.json, route.id ?? '/id')) : undefined;
+    const id = isCreating(verb) ? asText(valueAtJsonPointer(reply.json, route.id ?? '/id')) : undefined;
     const [isSuccess, isPending] = [outcome === 'ok', meaning === 'pending'];
     Object.assign(request, {
       outcome,
       status: reply.status,
-      demands: demandOf(reply),
+      demands: missingRequestPartIn(reply),
       ...this.wordsFor(reply, isSuccess, id),
     });
     order.customer?.takeCookies(ownServiceAt(route.at, this.context.spec).name, reply);
@@ -105,7 +105,7 @@ export class ResponseReader {
     if (!isSuccess && !isPending) return false;
     request.shown = `${reply.text} ${reply.location ?? ''}`;
     if (request.variation === undefined) {
-      this.keep(order, route, reply);
+      this.saveValuesForCustomer(order, route, reply);
       if (id !== undefined && !order.ids.includes(id)) order.ids.push(id);
     }
     return isPending;
@@ -133,7 +133,7 @@ export class ResponseReader {
     if (this.isMcp && outcome === 'refused') return 'unknown';
     /** A commit may get 200 with a body such as `{ "status": "voided" }`. By the words of the `list`, that is a refusal. */
     const list = routeOf(effect, 'list');
-    const state = list?.state === undefined ? undefined : stateIn(list, json);
+    const state = list?.state === undefined ? undefined : stateOfListedItem(list, json);
     const isOpposite = (verb === 'commit' && state === 'gone') || (verb === 'abort' && state === 'stands');
     return outcome === 'ok' && isOpposite ? 'refused' : outcome;
   }
@@ -155,8 +155,8 @@ export class ResponseReader {
     const { scrubbed, refuse } = this.context;
     request.shape = shapeOf(reply, scrubbed);
     const seen = `${request.label} was answered ${describeResponse(reply)}`;
-    const ask = (why: string) => refuse(new CouldNotRun('adapter', askForMeaning(`${seen}, ${why}`)));
-    if (this.meaningsOf(route).some(({ done }) => done !== undefined)) ask('which does not fit "done"');
+    const ask = (why: string) => refuse(new CouldNotRun('adapter', textAskingForMatcher(`${seen}, ${why}`)));
+    if (this.matchersOf(route).some(({ done }) => done !== undefined)) ask('which does not fit "done"');
     else if (MOVED.includes(reply.status))
       ask('and a redirect is not followed. Write the path that it leads to. If it is the outcome');
   }
@@ -171,8 +171,8 @@ export class ResponseReader {
     if (id === undefined && !isUsedInRoutes) return;
     const [path, pointer] = [['effects', effect.name, verb, 'id'], id ?? '/id'];
     const fields = leavesOf(json).map(([name]) => `/${name.replaceAll('.', '/')}`);
-    const text = `no answer to the ${verb} of ${effect.name} had an id at "${pointer}"${nearestOf(pointer, fields)}`;
-    if (pointedAt(json, pointer) !== undefined) lookups.find(path);
-    else lookups.miss(path, text, isUsedInRoutes || spec.key !== undefined);
+    const text = `no answer to the ${verb} of ${effect.name} had an id at "${pointer}"${nearestNameSuffix(pointer, fields)}`;
+    if (valueAtJsonPointer(json, pointer) !== undefined) lookups.noteFound(path);
+    else lookups.noteMissed(path, text, isUsedInRoutes || spec.key !== undefined);
   }
 }

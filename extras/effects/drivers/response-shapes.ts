@@ -15,8 +15,8 @@ import {
   type Event,
   requestsFor,
 } from '../../../conformance/harness/events/events.ts';
-import { Digits } from '../../../conformance/io/exact-json.ts';
-import { jsonIn, leavesOf } from '../../../conformance/io/values.ts';
+import { LongInteger } from '../../../conformance/io/exact-json.ts';
+import { leavesOf, parseUntrustedJson } from '../../../conformance/io/values.ts';
 import { type CompleteResponse, isRedirect } from './response-meanings.ts';
 
 /** Matches the name of a field whose last word is one of these. */
@@ -46,7 +46,7 @@ function wordsIn(text: string): string {
 }
 
 function stableTextOf(name: string, value: unknown): string {
-  const isLongNumber = value instanceof Digits || (typeof value === 'number' && value > MAX_MEANINGFUL_NUMBER);
+  const isLongNumber = value instanceof LongInteger || (typeof value === 'number' && value > MAX_MEANINGFUL_NUMBER);
   if (ID_OR_TIME.test(name) || isLongNumber) return '';
   if (typeof value === 'number') return String(COUNTER.test(name) ? Math.sign(value) : value);
   const text = String(value);
@@ -83,7 +83,9 @@ export function shapeOf(
   ];
   const digestOf = (stableText: string) => hash('sha256', stableText).slice(0, 8);
   return Object.fromEntries(
-    parts.filter(({ stableText }) => stableText !== '').map(({ stableText, matcher }) => [digestOf(stableText), matcher]),
+    parts
+      .filter(({ stableText }) => stableText !== '')
+      .map(({ stableText, matcher }) => [digestOf(stableText), matcher]),
   );
 }
 
@@ -104,7 +106,7 @@ function formOfKey(key: string): KeyForm {
  * What later runs need from the run without faults: the signatures of its successes, and the forms of the keys that were not
  * refused.
  */
-export function usualAnswersIn(events: readonly Event[]): string[] {
+export function responseSignaturesIn(events: readonly Event[]): string[] {
   const accepted = callsIn(events).filter(({ from, outcome }) => from === CLIENT && outcome !== 'refused');
   const signatures = accepted.filter(({ shape }) => shape !== undefined).map(signatureOf);
   const keyForms = accepted.flatMap(({ key }) => (key === null ? [] : [formOfKey(key)]));
@@ -119,7 +121,7 @@ const NOT_DONE = /fail|error|declin|reject|refus|cancel|progress|pending|process
  * try.
  */
 function saysDoneAlready({ text = '' }: CallEvent): boolean {
-  const json = jsonIn(text);
+  const json = parseUntrustedJson(text);
   const fields = leavesOf(json);
   /** `"duplicate": false` and `"error": ""` do not say what their names do. */
   const affirmedFields = fields.filter(([, value]) => value !== false && value !== '');

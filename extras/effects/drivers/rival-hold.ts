@@ -5,7 +5,7 @@
 
 import { CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { isOwnCall } from '../history/calls.ts';
+import { isCallByProgram } from '../history/calls.ts';
 import type { RunContext } from './run-context.ts';
 import { holdForRival } from './short-waits.ts';
 
@@ -23,11 +23,16 @@ export class RivalHold {
    * Returns true once the rival has `ended`, and false if it seems to wait for the paused call. `name` is the rival's action or resource, whose
    * usual duration sets the timeout. `heldLabel` names the paused call in the report.
    */
-  async until(context: RunContext, ended: Promise<unknown>, name: string, heldLabel: string): Promise<boolean> {
+  async pauseUntilRivalEnds(
+    context: RunContext,
+    ended: Promise<unknown>,
+    name: string,
+    heldLabel: string,
+  ): Promise<boolean> {
     const firstEvent = context.events.length;
     if (await holdForRival(context, ended, name)) return true;
     /** With a database, a rival that neither ends nor sends a statement was kept waiting inside the program. */
-    const hasCalled = callsIn(context.events.slice(firstEvent)).some(isOwnCall);
+    const hasCalled = callsIn(context.events.slice(firstEvent)).some(isCallByProgram);
     this.wasRivalIdle = !hasCalled && context.deployment.databases.length > 0;
     context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
     return false;

@@ -7,8 +7,8 @@
  * program to `path`, which injects its fault.
  */
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
-import { Lookups, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import type { ClockStepSize } from '../../../conformance/harness/effects-file/lengths.ts';
+import { NameLookupLog, nearestNameSuffix } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Event, isFault, type Phase } from '../../../conformance/harness/events/events.ts';
 import { queryFor } from '../../../conformance/harness/events/records.ts';
@@ -17,19 +17,19 @@ import { refuseDaemonOfSetup } from '../../../conformance/harness/power/run.ts';
 import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { wallTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import type { Values } from '../../../conformance/io/values.ts';
-import { realPace, virtualPace } from '../clock/pace.ts';
+import type { PlaceholderLookup } from '../../../conformance/io/values.ts';
 import { Scheduler } from '../clock/scheduler.ts';
-import { Time } from '../clock/time.ts';
+import { TimePassesInjector } from '../clock/time.ts';
+import { realTimeSource, virtualTimeSource } from '../clock/time-source.ts';
 import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
 import { orderCountIn } from '../history/calls.ts';
-import type { Gaps } from '../history/gaps.ts';
+import type { ClientWaits } from '../history/gaps.ts';
 import type { RunHistory } from '../history/history.ts';
-import type { Unseen } from '../history/unseen.ts';
+import type { NotSeenLine } from '../history/unseen.ts';
 import { FaultPath } from '../messages/fault-path.ts';
 import type { PendingMessage } from '../messages/message.ts';
 import { Provider } from '../provider/provider.ts';
-import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import { CAN_IDENTIFY_CALLING_PROCESS } from '../sandbox/callers.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
@@ -40,12 +40,12 @@ import { EventLog } from './event-log.ts';
 import { FaultPoints } from './fault-points.ts';
 import { FolderWatch } from './folder-watch.ts';
 import { newNonce } from './nonce.ts';
-import { scrubbedIn, valueIn, withKeptNames } from './placeholders.ts';
+import { placeholderValueIn, withKeptNames, withoutRunSpecificValues } from './placeholders.ts';
 import { Polls } from './polls.ts';
 import { PortMessages } from './port-messages.ts';
-import type { Baseline, ClientVariant, RunOptions, Watcher } from './run-options.ts';
+import type { Baseline, ClientVariant, OutgoingCallWatcher, RunOptions } from './run-options.ts';
 import { Supervisor } from './supervisor.ts';
-import { offerSyncs } from './sync-points.ts';
+import { makeSyncsFaultPoints } from './sync-points.ts';
 import { Tracer } from './tracer.ts';
 import { Halted, Watchdog } from './watchdog.ts';
 import { WorkerRaces } from './worker-races.ts';
@@ -57,7 +57,7 @@ function unknownHostText(name: string, caller: string, { services, ownServices, 
   if (services.some((mock) => mock.name === name)) return `${tried}, which is a mock: give it "host": "${name}"`;
   if (names.includes(name))
     return `${tried}, which has no port, or no host of its own: give it "port", and lead the others there by {${name}.url}`;
-  return `${tried}, which is no service${nearestOf(name, [...names, ...hosts])}: add it under "services", as your own, or as a mock with this "host"`;
+  return `${tried}, which is no service${nearestNameSuffix(name, [...names, ...hosts])}: add it under "services", as your own, or as a mock with this "host"`;
 }
 
 export class RunContext {
@@ -68,18 +68,18 @@ export class RunContext {
   readonly schedule: FaultSchedule;
   readonly root: Baseline | undefined;
   readonly action: Action | undefined;
-  readonly beside: string | undefined;
-  readonly isHurried: boolean;
+  readonly preparedRequestName: string | undefined;
+  readonly skipsFinalWait: boolean;
   readonly isOutageLong: boolean;
-  readonly gaps: Gaps;
+  readonly gaps: ClientWaits;
   readonly isClientLate: boolean;
-  readonly isPatient: boolean;
+  readonly retriesAfterLongPauses: boolean;
   private readonly variant: ClientVariant | undefined;
   /** The alternative choices of the client with which this run would have taken another course. The search runs each of them later. */
-  readonly openVariants = new Set<ClientVariant>();
-  readonly sequel: string | undefined;
-  readonly isSequelEarly: boolean;
-  readonly grain: Grain;
+  readonly untriedVariants = new Set<ClientVariant>();
+  readonly followUpAction: string | undefined;
+  readonly isFollowUpEarly: boolean;
+  readonly grain: ClockStepSize;
 
   readonly nonce = newNonce();
   readonly order = `order-${this.nonce}`;
@@ -92,21 +92,21 @@ export class RunContext {
   readonly races: WorkerRaces = new WorkerRaces(this);
   readonly outputs: CommandOutputs = new CommandOutputs(this);
   readonly polls: Polls;
-  readonly lookups: Lookups;
+  readonly lookups: NameLookupLog;
   readonly provider: Provider;
   /** Injects the fault `time-passes`. It is undefined in real time, and if the file has no `clock`. */
-  readonly time: Time | undefined;
+  readonly time: TimePassesInjector | undefined;
   /** Finds out when a record became wrong. It exists only in the replay of a failure. */
   readonly tracer: Tracer | undefined;
   /** How long each kind of request has taken, and the invariants that are false until the worker's first poll. Later runs get both in their `Baseline`. */
   readonly requestMs = new Map<string, number>();
   readonly invariantsAwaitingPoll = new Set<string>();
   /** The actions and resources on which the client has given up after a fault, although it could safely ask again. */
-  readonly unanswered = new Set<string>();
+  readonly unansweredRequests = new Set<string>();
   /** The lines for "Not seen": what this run has found and could not test. */
-  readonly unseen: Unseen[] = [];
+  readonly unseen: NotSeenLine[] = [];
   /** The values that the steps of `given` have kept, each with its name. */
-  readonly keptBySteps: (readonly [name: string, value: unknown])[] = [];
+  readonly valuesSavedBySetup: (readonly [name: string, value: unknown])[] = [];
   /** True if the client was to wait for more changes of the program (`gaps`) than came. */
   isGapTooLong = false;
   /** A slow timer has caused the `problem` of the watchdog. */
@@ -116,11 +116,11 @@ export class RunContext {
   private driver: Driver | undefined;
 
   /** The values of the placeholders. */
-  readonly values: Values = (name) => valueIn(this, name);
+  readonly values: PlaceholderLookup = (name) => placeholderValueIn(this, name);
   /** Takes the names, ports and folders that are new in every run out of a text. */
-  readonly scrubbed = (text: string): string => scrubbedIn(this, text);
+  readonly scrubbed = (text: string): string => withoutRunSpecificValues(this, text);
   /** Does what `scrubbed` does, and replaces each kept value by its name. The names of fault points use it. */
-  readonly withNames = (text: string): string => this.scrubbed(withKeptNames(text, this.keptBySteps));
+  readonly withNames = (text: string): string => this.scrubbed(withKeptNames(text, this.valuesSavedBySetup));
   /** What the program's clock shows, in ms since 1970. */
   readonly now = (): number => wallTime() + this.deployment.offset;
 
@@ -132,40 +132,41 @@ export class RunContext {
     this.schedule = schedule;
     this.root = root;
     this.action = options.action;
-    this.beside = options.beside;
-    this.isHurried = options.isHurried ?? false;
+    this.preparedRequestName = options.preparedRequestName;
+    this.skipsFinalWait = options.skipsFinalWait ?? false;
     this.isOutageLong = options.isOutageLong ?? false;
     this.gaps = options.gaps ?? root?.gaps ?? {};
     this.variant = options.variant;
-    this.isPatient = options.isPatient ?? false;
-    this.isClientLate = options.isClientLate === true || this.isPatient;
-    this.sequel = options.sequel;
-    this.isSequelEarly = options.isSequelEarly ?? false;
+    this.retriesAfterLongPauses = options.retriesAfterLongPauses ?? false;
+    this.isClientLate = options.isClientLate === true || this.retriesAfterLongPauses;
+    this.followUpAction = options.followUpAction;
+    this.isFollowUpEarly = options.isFollowUpEarly ?? false;
     this.grain = options.grain ?? 'coarse';
     this.faults = new FaultPoints(schedule, {
-      isSpared: (place) => this.time?.spares(place) === true,
-      isLate: () => this.scheduler.isLate,
+      isSpared: (place) => this.time?.exemptsFromFaults(place) === true,
+      isLate: () => this.scheduler.isOnlySlowTimerActive,
     });
     this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
     const { followers } = deployment;
     const pace =
       followers && deployment.fence
-        ? virtualPace(followers, deployment.fence)
-        : realPace(() => deployment.isComputing, this.pause);
+        ? virtualTimeSource(followers, deployment.fence)
+        : realTimeSource(() => deployment.isComputing, this.pause);
     this.scheduler = new Scheduler(this, pace);
-    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
+    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routineCalls, {
       now: this.now,
       offset: () => (this.scheduler.isVirtual ? deployment.offset : undefined),
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
-      isLate: () => this.scheduler.isLate,
+      isLate: () => this.scheduler.isOnlySlowTimerActive,
       orderCount: () => orderCountIn(this.events),
     });
     this.folder = new FolderWatch(deployment.dir, this.nonce);
-    this.lookups = new Lookups(spec);
+    this.lookups = new NameLookupLog(spec);
     this.provider = new Provider(this);
-    this.time = followers !== undefined && spec.clock !== undefined ? new Time(this, spec.clock) : undefined;
+    this.time =
+      followers !== undefined && spec.clock !== undefined ? new TimePassesInjector(this, spec.clock) : undefined;
     const traced = queryFor(options.traced ?? null, spec);
-    this.tracer = traced && new Tracer(this, traced, () => this.driver?.sight?.(traced));
+    this.tracer = traced && new Tracer(this, traced, () => this.driver?.readRecordForTracer?.(traced));
     this.takeOverSite(options.watcher);
   }
 
@@ -178,12 +179,12 @@ export class RunContext {
    * True while the client's next action is to come before the background work: from the fault until that action has its response. Meanwhile the client
    * waits for no background work, and no job begins.
    */
-  get isOvertaking(): boolean {
-    return this.isSequelEarly && this.faults.injectedCount > 0 && !this.hasOvertaken;
+  get defersBackgroundWork(): boolean {
+    return this.isFollowUpEarly && this.faults.injectedCount > 0 && !this.hasOvertaken;
   }
 
-  endOvertaking(): void {
-    this.hasOvertaken ||= this.isOvertaking;
+  resumeBackgroundWork(): void {
+    this.hasOvertaken ||= this.defersBackgroundWork;
     this.races.resumeWorker();
   }
 
@@ -202,16 +203,16 @@ export class RunContext {
     this.driver = driver;
     try {
       const isNew = deployment.instances.every(({ program }) => program === undefined);
-      deployment.openEdges(this);
+      deployment.openRelaysBetweenServices(this);
       for (const store of deployment.stores) await this.until(store.open(this));
       await this.supervisor.startSandboxes();
       if (spec.setup !== undefined && isNew) {
         await this.helper('setup', spec.setup);
         await refuseDaemonOfSetup(deployment.dir);
       }
-      deployment.machine?.settle();
-      offerSyncs(this);
-      await this.supervisor.openSystem();
+      deployment.machine?.syncAllFiles();
+      makeSyncsFaultPoints(this);
+      await this.supervisor.startServices();
       return await driver.run();
     } catch (error) {
       if (error instanceof CouldNotRun) this.refuse(error);
@@ -221,8 +222,8 @@ export class RunContext {
   }
 
   /** Whether this run takes the variant. If not, the search learns that the variant needs a run. */
-  takes(variant: ClientVariant): boolean {
-    if (variant !== this.variant) this.openVariants.add(variant);
+  choosesVariant(variant: ClientVariant): boolean {
+    if (variant !== this.variant) this.untriedVariants.add(variant);
     return variant === this.variant;
   }
 
@@ -239,7 +240,7 @@ export class RunContext {
       hasClockJumped: this.time?.jumpMs !== undefined || this.isClientLate,
       ...(this.isOutageLong && { hasLongOutage: true }),
       ...(!this.scheduler.isVirtual && { isInRealTime: true }),
-      ...(this.scheduler.loops.lostCases && { lostCases: this.scheduler.loops.lostCases }),
+      ...(this.scheduler.sleepLoops.lostCases && { lostCases: this.scheduler.sleepLoops.lostCases }),
       hasRecovered: this.phase === 'recover',
       hasPreparedTransaction,
       folder: this.faults.injectedCount > 0 ? this.folder.changes() : undefined,
@@ -249,10 +250,10 @@ export class RunContext {
 
   end(): void {
     this.races.resumeWorker();
-    this.watchdog.stopWatching();
+    this.watchdog.stopTimeLimit();
     this.watchdog.halt();
     this.log.phase = undefined;
-    this.deployment.leave(this.nonce);
+    this.deployment.detachFromRun(this.nonce);
   }
 
   subjectOf(call: MockCall, caller?: Instance): string | undefined {
@@ -266,20 +267,20 @@ export class RunContext {
   async meet(arrival: PendingMessage): Promise<void> {
     const { scheduler, tracer, races } = this;
     const holdForRace = () =>
-      scheduler.holding(() => {
+      scheduler.withClockHeld(() => {
         this.faults.noticeCaller(arrival);
-        return this.driver?.meet?.(arrival) ?? races.holdIfDue(arrival);
+        return this.driver?.pauseForRivalIfDue?.(arrival) ?? races.holdIfDue(arrival);
       });
     if (arrival.holdsLock) return holdForRace();
     const beginsJob = arrival.caller.isWorker || arrival.isDelivery === true;
     const hold = beginsJob ? () => races.awaitResponses().then(holdForRace) : holdForRace;
-    await (tracer?.holding(hold) ?? hold());
+    await (tracer?.pauseCallForReading(hold) ?? hold());
   }
 
   /** All instances are killed if the machine cannot tell who has made a call. The kills of a script are for its worker too. */
   killCaller(caller = this.deployment.front): Promise<void> {
     const victims = caller.service.kind === 'script' ? [caller, ...this.deployment.workers] : [caller];
-    return this.scheduler.holding(() => this.supervisor.kill(CAN_TELL_CALLERS ? victims : undefined));
+    return this.scheduler.withClockHeld(() => this.supervisor.kill(CAN_IDENTIFY_CALLING_PROCESS ? victims : undefined));
   }
 
   outageLimitsOf(fault: FaultName): OutageLimits {
@@ -289,7 +290,7 @@ export class RunContext {
   /** Waits for work of the program, whose sleeps are skipped meanwhile. With a `name`, it is a request, whose duration is noted. */
   async awaiting<T>(work: Promise<T>, name?: string): Promise<T> {
     const beganAt = this.now();
-    const result = await this.scheduler.awaiting(work, horizonOf(this.spec));
+    const result = await this.scheduler.awaitSkippingSleeps(work, horizonOf(this.spec));
     if (name !== undefined) this.requestMs.set(name, Math.max(this.requestMs.get(name) ?? 0, this.now() - beganAt));
     return result;
   }
@@ -305,13 +306,13 @@ export class RunContext {
   }
 
   /** From now on, what the program sends to the ports of the site belongs to this run. */
-  private takeOverSite(watcher: Watcher | undefined): void {
+  private takeOverSite(watcher: OutgoingCallWatcher | undefined): void {
     const { deployment, spec } = this;
-    this.site.visitor = {
+    this.site.currentHandler = {
       request: (service, raw, response) => {
         watcher?.request(service, raw, this.order);
         deployment.notice(raw);
-        if (raw.method !== 'GET') deployment.machine?.committed(`${service} was called`);
+        if (raw.method !== 'GET') deployment.machine?.noteOutgoingMessage(`${service} was called`);
         deployment.credentials.addCall(raw, spec.services.find(({ name }) => name === service)?.key);
         this.provider.receive(service, raw, response);
       },
@@ -340,11 +341,11 @@ export class RunContext {
   readonly pause: Watchdog['pause'] = (ms) => this.watchdog.pause(ms);
   readonly disturbed: Watchdog['disturbed'] = (ms) => this.watchdog.disturbed(ms);
   readonly refuse: Watchdog['refuse'] = (problem) => {
-    if (this.watchdog.problem === undefined) this.isProblemLate = this.scheduler.isLate;
+    if (this.watchdog.problem === undefined) this.isProblemLate = this.scheduler.isOnlySlowTimerActive;
     this.watchdog.refuse(problem);
   };
   readonly halt: Watchdog['halt'] = (problem) => this.watchdog.halt(problem);
-  readonly flooded = (): void => this.watchdog.endAt({ kind: 'calls' });
+  readonly flooded = (): void => this.watchdog.haltAtLimit({ kind: 'calls' });
   readonly start: Supervisor['launch'] = (...args) => this.supervisor.launch(...args);
   readonly helper: Supervisor['runHelper'] = (...args) => this.supervisor.runHelper(...args);
 

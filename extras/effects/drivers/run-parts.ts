@@ -7,7 +7,7 @@ import type { Action } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
-import type { Time } from '../clock/time.ts';
+import type { TimePassesInjector } from '../clock/time.ts';
 import type { RunHistory } from '../history/history.ts';
 import type { Provider } from '../provider/provider.ts';
 import type { ClientHistory } from './driver.ts';
@@ -27,7 +27,7 @@ export interface RunParts extends CommandContext, Pick<Watchdog, 'until' | 'paus
   readonly action: Action | undefined;
   readonly isFaultless: boolean;
   /** True while the client's next action is to be sent before the background work that follows a fault. */
-  readonly isOvertaking: boolean;
+  readonly defersBackgroundWork: boolean;
   readonly events: readonly Event[];
   readonly log: EventLog;
   readonly faults: FaultPoints;
@@ -37,7 +37,7 @@ export interface RunParts extends CommandContext, Pick<Watchdog, 'until' | 'paus
   readonly provider: Provider;
   readonly scheduler: Scheduler;
   /** Injects the fault `time-passes`. It is undefined unless the file has `clock` and the run is on the virtual clock. */
-  readonly time: Time | undefined;
+  readonly time: TimePassesInjector | undefined;
   /** Returns the time on the program's clock, in ms since 1970. */
   now(): number;
   /** Marks the calls that come during the work as background work. */

@@ -1,30 +1,35 @@
 /**
  * Drives a script, which is a program that makes its calls and exits. Its exit code or its output is its *claim*, such as
  * `done` or `failed`; `ended` says only that the work is over, and `escalated` hands it to a person. While the claim is `unknown`, as after a kill, the
- * script is started again. Then its worker, late calls and `recover` get their time, and the lists of its own stores are read.
+ * script is started again. Then its worker, late calls and `runRecoverCommand` get their time, and the lists of its own stores are read.
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { countListedEffects } from '../../../conformance/harness/effects-file/items.ts';
-import { allowed, hasWorker, isLocal, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  faultsNotExcluded,
+  hasWorker,
+  isCommandOrSql,
+  routeOf,
+} from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn, changesIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
-import { sameOf } from '../../../conformance/harness/mocks/matching.ts';
+import { orderFieldOfCall } from '../../../conformance/harness/mocks/matching.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { accountsOf } from '../check/accounts.ts';
 import { retryDelaysOf } from '../file/queries.ts';
-import { hasStoredError, isPortCall } from '../history/calls.ts';
+import { hasErrorStoredUnderKey, isUnknownProtocolCall } from '../history/calls.ts';
 import { countsOf } from '../history/counts.ts';
 import type { ClientOperation, OperationOutcome, RecordReading, RecordsSnapshot } from '../history/history.ts';
-import { memoryHint, type Program } from '../sandbox/program.ts';
+import { addressLimitHint, type Program } from '../sandbox/program.ts';
 import { BackgroundWork } from './background-work.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
-import { askLocally } from './queries.ts';
+import { runCommandOrSql } from './queries.ts';
 import type { RunContext } from './run-context.ts';
-import { askedOrders, ordersOfScript, whyIncomparable } from './script-orders.ts';
+import { ordersOfScript, requestedOrdersByEffect, whyOrdersDifferFromRoot } from './script-orders.ts';
 import { claimOf, lookUpOutcomeTexts, type ScriptClaim } from './script-outcome.ts';
-import { deliverLateCalls, recover } from './settling.ts';
-import { settle } from './short-waits.ts';
+import { deliverLateCalls, runRecoverCommand } from './settling.ts';
+import { waitUntilOnlyPolling } from './short-waits.ts';
 import { cutPowerAfter } from './sync-points.ts';
 import { Halted } from './watchdog.ts';
 
@@ -44,11 +49,11 @@ const NOT_STARTED = [126, 127];
  * same.
  */
 const isRestartPointless = (events: readonly Event[]): boolean =>
-  hasStoredError(events) && events.flatMap(changesIn).length === 0;
+  hasErrorStoredUnderKey(events) && events.flatMap(changesIn).length === 0;
 
 export class ScriptDriver implements Driver {
   /** A script names the order of a call in the field that the effects file gives as `same`. */
-  readonly subjectOf = sameOf;
+  readonly subjectOf = orderFieldOfCall;
   private readonly context: RunContext;
   /** What each start has claimed. The last one counts. */
   private readonly claims: ScriptClaim[] = [];
@@ -63,9 +68,9 @@ export class ScriptDriver implements Driver {
     this.background = new BackgroundWork(context, {
       recorded: () => this.recorded(),
       read: (moment) => this.readLists(moment),
-      keep: (snapshot) => void this.snapshots.push(snapshot),
-      tend: async () => {},
-      isKeepingBack: () => false,
+      addSnapshot: (snapshot) => void this.snapshots.push(snapshot),
+      ensureRunningAndDeliver: async () => {},
+      isProgramWaitingForHarness: () => false,
     });
   }
 
@@ -76,11 +81,11 @@ export class ScriptDriver implements Driver {
       await context.faults.within({ name: '' }, async () => {
         await context.supervisor.ensureRunning();
         await this.runUntilOutcome();
-        if (hasWorker(spec)) await this.background.awaitPromises();
+        if (hasWorker(spec)) await this.background.awaitPromisedEffects();
         await this.background.passHorizon();
       });
       await deliverLateCalls(context);
-      await recover(context);
+      await runRecoverCommand(context);
       /** A slow worker may do its work only now, and then its statements must be seen to have got no faults. */
       this.snapshots.push(await context.log.recordingStatements(() => this.readLists('end')));
     } catch (error) {
@@ -88,7 +93,7 @@ export class ScriptDriver implements Driver {
       /** The watchdog has ended the run, so the script's outcome stays unknown. */
       this.claims.push('unknown');
     }
-    const problem = this.whyNothingSeen() ?? whyIncomparable(context);
+    const problem = this.whyNothingSeen() ?? whyOrdersDifferFromRoot(context);
     if (problem !== undefined) context.refuse(new CouldNotRun('target', problem));
     const recorded = this.recorded();
     /** For `ending`: how often each effect is held, applied and reverted. */
@@ -98,7 +103,7 @@ export class ScriptDriver implements Driver {
     return {
       ...recorded,
       ending: `${this.claims} ${JSON.stringify(counts)}`,
-      ordersByEffect: isFaultless ? askedOrders(context) : {},
+      ordersByEffect: isFaultless ? requestedOrdersByEffect(context) : {},
     };
   }
 
@@ -109,7 +114,7 @@ export class ScriptDriver implements Driver {
       const [faultsBefore, firstEvent] = [faults.injectedCount, events.length];
       this.lastStart = await this.runOnce();
       const wasCutOff = callsIn(events.slice(firstEvent)).some(
-        (call) => isPortCall(call) && call.fault !== null && !call.isOfWorker,
+        (call) => isUnknownProtocolCall(call) && call.fault !== null && !call.isOfWorker,
       );
       const claim = await this.takeClaim(this.lastStart, wasCutOff);
       this.claims.push(claim);
@@ -135,7 +140,7 @@ export class ScriptDriver implements Driver {
       return lingering;
     };
     context.provider.endOutages();
-    context.watchdog.watch('the program');
+    context.watchdog.startTimeLimit('the program');
     /** If the file has a worker, kills hit that, so the script is not started as their target. */
     const program = hasWorker(context.spec)
       ? context.start(front.service.run ?? '', {}, context.values, { linger })
@@ -143,10 +148,12 @@ export class ScriptDriver implements Driver {
     program.process.child.stdin?.end();
     const exited = program.exited.then((exit) => {
       this.endedAt = preciseTime();
-      context.races.sendCopy = this.mayBeRunAgain(program) ? () => this.runCopy() : undefined;
+      context.races.sendDuplicateRequest = this.mayBeRunAgain(program) ? () => this.runCopy() : undefined;
       return exit;
     });
-    const { code, text } = await context.until(context.awaiting(context.races.track(exited, PROGRAM), PROGRAM));
+    const { code, text } = await context.until(
+      context.awaiting(context.races.trackOpenRequest(exited, PROGRAM), PROGRAM),
+    );
     await context.time?.downtime;
     await lingering;
     if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.lastOutput}`);
@@ -164,9 +171,9 @@ export class ScriptDriver implements Driver {
     const { scheduler, spec, grain, deployment } = context;
     /** A new process reports to the clock only once it gets a processor. If its parent has exited before, the horizon would pass without it. */
     for (const pid of script.leftProcesses()) deployment.followers?.add(pid);
-    await settle(context);
+    await waitUntilOnlyPolling(context);
     if (!scheduler.isVirtual) return;
-    context.watchdog.stopWatching();
+    context.watchdog.stopTimeLimit();
     const isOver = () => !script.hasLeftProcesses;
     await context.inBackground(() =>
       scheduler.advance({ mostMs: nearHorizonOf(spec), isOver, grain, shown: 'before news' }),
@@ -184,7 +191,7 @@ export class ScriptDriver implements Driver {
     const claim = wasCutOff && claimed !== 'done' ? 'unknown' : claimed;
     if (program.isKilled) return claim;
     lookUpOutcomeTexts(program, spec, lookups);
-    if (claim !== 'unknown' && faults.offer('exit', allowed(['kill-at-exit'], spec)) !== undefined) {
+    if (claim !== 'unknown' && faults.offer('exit', faultsNotExcluded(['kill-at-exit'], spec)) !== undefined) {
       const when = `just before it reports "${claim}"`;
       log.noteCrash(`is killed ${when}`, `was killed ${when}`);
       await deployment.machine?.afterKill();
@@ -195,7 +202,7 @@ export class ScriptDriver implements Driver {
     log.record({ type: 'note', kind: 'other', party: PROGRAM, text, retold: `the program ${exit}` });
     /** Beside a worker, only luck would say where in a job the power cut comes. */
     const mayLosePower = claim !== 'unknown' && deployment.machine !== undefined && !hasWorker(spec);
-    if (mayLosePower && faults.offer('the outcome', allowed(['restart'], spec)) !== undefined)
+    if (mayLosePower && faults.offer('the outcome', faultsNotExcluded(['restart'], spec)) !== undefined)
       await cutPowerAfter(`it has reported "${claim}"`, this.context);
     return claim;
   }
@@ -206,7 +213,7 @@ export class ScriptDriver implements Driver {
    */
   private mayBeRunAgain(program: Program): boolean {
     const { spec } = this.context;
-    return claimOf(program, spec) === 'done' && allowed(['kill-at-exit'], spec).length > 0;
+    return claimOf(program, spec) === 'done' && faultsNotExcluded(['kill-at-exit'], spec).length > 0;
   }
 
   private async runCopy(): Promise<void> {
@@ -223,8 +230,8 @@ export class ScriptDriver implements Driver {
     const records: RecordReading[] = [];
     for (const effect of context.spec.effects) {
       const list = routeOf(effect, 'list');
-      if (list === undefined || !isLocal(list)) continue;
-      const answer = await askLocally(context, `list of ${effect.name}`, list, context.values);
+      if (list === undefined || !isCommandOrSql(list)) continue;
+      const answer = await runCommandOrSql(context, `list of ${effect.name}`, list, context.values);
       records.push({
         ...countListedEffects(effect, list, answer, context.values, context.lookups),
         effect: effect.name,
@@ -238,8 +245,8 @@ export class ScriptDriver implements Driver {
   private whyNothingSeen(): string | undefined {
     const { isFaultless, events } = this.context;
     const isListed = this.snapshots.some(({ records }) => records.some(({ changes }) => changes.length > 0));
-    if (!isFaultless || !callsIn(events).every(isPortCall) || isListed) return undefined;
-    return `the program made no call that reached the harness; it ${this.lastExit()}${memoryHint()}`;
+    if (!isFaultless || !callsIn(events).every(isUnknownProtocolCall) || isListed) return undefined;
+    return `the program made no call that reached the harness; it ${this.lastExit()}${addressLimitHint()}`;
   }
 
   /** How the last start has ended, with the end of its output. */

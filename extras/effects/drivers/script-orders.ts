@@ -11,7 +11,7 @@ import type { CountedOrder } from '../history/history.ts';
 import type { RunContext } from './run-context.ts';
 
 /** For each effect, the stable names of the orders for which this run has sent a `do` or a `prepare`. */
-export function askedOrders({ spec, events, scrubbed }: RunContext): Record<string, string[]> {
+export function requestedOrdersByEffect({ spec, events, scrubbed }: RunContext): Record<string, string[]> {
   const beginnings = callsIn(events).filter(({ verb }) => isCreating(verb));
   const ordersOf = (name: string) =>
     beginnings.filter(({ effect }) => effect === name).map(({ subject }) => scrubbed(subject));
@@ -25,7 +25,7 @@ export function askedOrders({ spec, events, scrubbed }: RunContext): Record<stri
  */
 export function ordersOfScript(context: RunContext): readonly CountedOrder[] {
   const { spec, root, events, scrubbed } = context;
-  const expected = root?.orders ?? askedOrders(context);
+  const expected = root?.orders ?? requestedOrdersByEffect(context);
   const subjects = callsIn(events).map(({ subject }) => subject);
   const effectsByOrder = new Map<string | null, string[]>();
   for (const { name: effect } of spec.effects) {
@@ -44,8 +44,8 @@ export function ordersOfScript(context: RunContext): readonly CountedOrder[] {
  * A batch cannot be checked if it has orders that the run without faults did not have. Returns the message for that, or
  * undefined.
  */
-export function whyIncomparable(context: RunContext): string | undefined {
-  const asked = askedOrders(context);
+export function whyOrdersDifferFromRoot(context: RunContext): string | undefined {
+  const asked = requestedOrdersByEffect(context);
   const differing = context.spec.effects.find(({ name }) => {
     const expected = context.root?.orders[name] ?? [];
     return expected.length > 1 && asked[name]?.some((order) => !expected.includes(order));

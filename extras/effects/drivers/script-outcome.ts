@@ -4,10 +4,10 @@
  * claim with the effects.
  */
 
-import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
+import type { NameLookupLog } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { misspeltName } from '../../../model/nearest-name.ts';
-import { isQuotedCode } from '../file/queries.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
+import { isQuotedExitCode } from '../file/queries.ts';
 import type { Program } from '../sandbox/program.ts';
 
 /** If two of them match, the first counts. */
@@ -28,7 +28,7 @@ export function claimOf(program: Program, { outcome = { done: [0], failed: [1] }
   return (
     claimWith((matcher) => typeof matcher === 'string' && program.process.output.stdout.includes(matcher)) ??
     claimWith((matcher) => matcher === code) ??
-    claimWith((matcher) => isQuotedCode(matcher) && Number(matcher) === code) ??
+    claimWith((matcher) => isQuotedExitCode(matcher) && Number(matcher) === code) ??
     'unknown'
   );
 }
@@ -40,7 +40,7 @@ const SEARCHED_CHARACTERS = 4_096;
  * Reports each text under `outcome` that the program never prints. That is only a warning, unless it prints a similar text, such as
  * "declined" for "declned". The file has then misspelt it, so claims are misread and no verdict can be trusted.
  */
-export function lookUpOutcomeTexts(program: Program, { outcome = {} }: Spec, lookups: Lookups): void {
+export function lookUpOutcomeTexts(program: Program, { outcome = {} }: Spec, lookups: NameLookupLog): void {
   const { stdout } = program.process.output;
   const matchers = Object.values(outcome).flat();
   /** The lines and words of the output that a misspelt text could have meant. */
@@ -51,11 +51,11 @@ export function lookUpOutcomeTexts(program: Program, { outcome = {} }: Spec, loo
     .filter((text) => !matchers.includes(text));
   for (const claim of CLAIMS)
     for (const [index, text] of (outcome[claim] ?? []).entries()) {
-      if (typeof text !== 'string' || isQuotedCode(text)) continue;
+      if (typeof text !== 'string' || isQuotedExitCode(text)) continue;
       const path = ['outcome', claim, index];
-      const meant = /^\d+$/.test(text) ? undefined : misspeltName(text, printed);
+      const meant = /^\d+$/.test(text) ? undefined : intendedNameIfTypo(text, printed);
       const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
-      if (stdout.includes(text)) lookups.find(path);
-      else lookups.miss(path, `the program never printed "${text}"${nearest}`, meant !== undefined);
+      if (stdout.includes(text)) lookups.noteFound(path);
+      else lookups.noteMissed(path, `the program never printed "${text}"${nearest}`, meant !== undefined);
     }
 }

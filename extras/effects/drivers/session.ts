@@ -8,7 +8,7 @@
  */
 
 import {
-  allowed,
+  faultsNotExcluded,
   hasWorker,
   isAskedFor,
   isCreating,
@@ -29,10 +29,10 @@ import {
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
-import { isRefusedLater, retryDelaysOf } from '../file/queries.ts';
-import { hasStoredError, isInternal } from '../history/calls.ts';
+import { mustNeverSucceed, retryDelaysOf } from '../file/queries.ts';
+import { hasErrorStoredUnderKey, isToStoreOrOwnService } from '../history/calls.ts';
 import { hasFaultAtWorker } from '../history/jobs.ts';
-import { hasWorkAfterFault } from '../history/news.ts';
+import { hasWorkAfterFault } from '../history/progress.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { BackgroundWork } from './background-work.ts';
 import {
@@ -43,14 +43,14 @@ import {
   pathOf,
   type SentRequest,
 } from './client.ts';
-import type { ClientOrder, Variation } from './client-order.ts';
+import type { ClientOrder, RequestVariation } from './client-order.ts';
 import { WebhookDeliveries } from './deliveries.ts';
 import type { DriverRecordAccess } from './readings.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { isLoggedOut } from './response-meanings.ts';
 import { ResponseReader } from './response-reader.ts';
 import type { RunContext } from './run-context.ts';
-import { pauseClient, settle } from './short-waits.ts';
+import { pauseClient, waitUntilOnlyPolling } from './short-waits.ts';
 
 /** The pause before each try. */
 const RETRY_MS = [0, 20, 100, 300, 800];
@@ -79,15 +79,16 @@ export class ClientSession {
     this.driver = driver;
     this.server = context.spec.server ?? {};
     this.client = clientOf(context, this.server);
-    context.supervisor.greet = () => this.client.open();
+    context.supervisor.connectClient = () => this.client.open();
     this.requests = new RequestBuilder(context);
     this.responses = new ResponseReader(context, this.requests, this.client.isMcp);
     this.deliveries = new WebhookDeliveries(context, () => context.supervisor.ensureRunning());
     context.provider.outbox = this.deliveries;
     this.background = new BackgroundWork(context, {
       ...driver,
-      tend: this.deliveries.tend,
-      isKeepingBack: () => context.provider.pages.hasUnpaid || this.deliveries.hasHeldBack || driver.isKeepingBack(),
+      ensureRunningAndDeliver: this.deliveries.ensureRunningAndDeliver,
+      isProgramWaitingForHarness: () =>
+        context.provider.pages.hasUnpaid || this.deliveries.hasHeldBack || driver.isProgramWaitingForHarness(),
     });
   }
 
@@ -102,7 +103,7 @@ export class ClientSession {
   }
 
   /** Whether the tool for this request states `idempotentHint`. */
-  isHinted({ effect }: ClientOrder, verb: WritingVerb): boolean {
+  hasIdempotentHint({ effect }: ClientOrder, verb: WritingVerb): boolean {
     return this.client.isMcp && this.client.isIdempotent(requiredRoute(effect, verb)) === true;
   }
 
@@ -118,32 +119,36 @@ export class ClientSession {
   }
 
   /** Connects, and returns a function that sends the request at once. So several requests can leave at the same moment. */
-  async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => SentRequest<CallOutcome>> {
+  async prepare(
+    order: ClientOrder,
+    verb: WritingVerb,
+    variation?: RequestVariation,
+  ): Promise<() => SentRequest<CallOutcome>> {
     const { context } = this;
     await context.supervisor.ensureRunning();
-    await context.tracer?.step();
+    await context.tracer?.readRecordIfSafe();
     const message = this.requests.message(order, verb, variation);
     const receiver = context.supervisor.replicaOf(message.route.at);
     const send = await this.clientFor(message.route).prepare({ ...message, receiver });
-    const sendWebhookAlong = await this.deliveries.prepareAlong(order.effect.name);
+    const sendWebhookAlong = await this.deliveries.prepareWebhookWithRequest(order.effect.name);
     return () => {
       const request = this.eventFor(order, verb, message, receiver, variation);
       context.record(request);
       this.firstTriesMs.set(order, { [verb]: context.time?.passedMs ?? 0, ...this.firstTriesMs.get(order) });
-      context.watchdog.watch(`the request ${routeText(message.route)}`);
+      context.watchdog.startTimeLimit(`the request ${routeText(message.route)}`);
       sendWebhookAlong();
       const { answer, hangUp } = send();
       const outcome = context.awaiting(answer, order.effect.name).then((response) => {
         request.endedAt = preciseTime();
         context.provider.endOutages();
         const read = this.responses.read(order, verb, request, response);
-        return context.tracer?.step().then(() => read) ?? read;
+        return context.tracer?.readRecordIfSafe().then(() => read) ?? read;
       });
-      return { answer: context.races.track(outcome, order.effect.name), hangUp };
+      return { answer: context.races.trackOpenRequest(outcome, order.effect.name), hangUp };
     };
   }
 
-  async sendOnce(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<CallOutcome> {
+  async sendOnce(order: ClientOrder, verb: WritingVerb, variation?: RequestVariation): Promise<CallOutcome> {
     const send = await this.prepare(order, verb, variation);
     return this.context.until(send().answer);
   }
@@ -167,32 +172,32 @@ export class ClientSession {
   }
 
   /** Sends the first try of the order's next request before the background work of the previous one is done. */
-  async overtake(order: ClientOrder, verb: WritingVerb): Promise<void> {
+  async sendBeforeBackgroundWork(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
-    await settle(context);
-    const text = `sends ${context.sequel} before the background work is done`;
+    await waitUntilOnlyPolling(context);
+    const text = `sends ${context.followUpAction} before the background work is done`;
     context.record({ type: 'note', kind: 'other', party: CLIENT, text, isInjection: true });
     order.isEarly = true;
     await this.sendOnce(order, verb);
-    context.endOvertaking();
+    context.resumeBackgroundWork();
   }
 
   /** Whether these events of an order have work that its next request could come before. */
-  mayBeOvertaken({ effect }: ClientOrder, events: readonly Event[]): boolean {
+  allowsEarlyFollowUp({ effect }: ClientOrder, events: readonly Event[]): boolean {
     return isAskedFor('rival', this.context.spec, effect) && hasWorkAfterFault(events);
   }
 
   /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
   async awaitWorker(): Promise<void> {
-    if (hasWorker(this.context.spec)) await this.background.awaitPromises();
+    if (hasWorker(this.context.spec)) await this.background.awaitPromisedEffects();
   }
 
   private async letWebhooksOvertakeRetry(): Promise<void> {
     const { context, deliveries } = this;
-    if (!deliveries.hasDue || !context.takes('webhooks before the retry')) return;
+    if (!deliveries.hasDue || !context.choosesVariant('webhooks before the retry')) return;
     await deliveries.flush();
     /** A handler may acknowledge first, and do its work afterwards. */
-    await settle(context);
+    await waitUntilOnlyPolling(context);
   }
 
   private needsTry(order: ClientOrder, verb: WritingVerb): boolean {
@@ -208,9 +213,9 @@ export class ClientSession {
    * No wait helps against an error that is stored under a key. And if two requests have only raced, a 409 is the usual response to the loser.
    */
   private async askAgainLater(order: ClientOrder, verb: WritingVerb): Promise<void> {
-    const { events, schedule, isPatient, spec, unanswered } = this.context;
+    const { events, schedule, retriesAfterLongPauses: isPatient, spec, unansweredRequests: unanswered } = this.context;
     const wasDisturbed = events.some(isFault) || schedule.some(({ fault }) => fault === 'hang-up');
-    if (!this.needsTry(order, verb) || !wasDisturbed || hasStoredError(events)) return;
+    if (!this.needsTry(order, verb) || !wasDisturbed || hasErrorStoredUnderKey(events)) return;
     for (const delayMs of isPatient ? retryDelaysOf(spec) : []) {
       await this.background.letTimePass(delayMs);
       await this.sendAfterPause(order, verb);
@@ -249,9 +254,10 @@ export class ClientSession {
    */
   private async awaitPendingOutcome(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
-    if (order.isSentAhead === true) return;
-    await this.background.awaitPromises();
-    if (order.isLeft === true || context.isOvertaking || isRefusedLater(order.effect, context.spec)) return;
+    if (order.skipsWaitForJob === true) return;
+    await this.background.awaitPromisedEffects();
+    if (order.hasClientMovedOn === true || context.defersBackgroundWork || mustNeverSucceed(order.effect, context.spec))
+      return;
     /** With actions, a concurrent request is a fault too, although no event is marked with it. */
     const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
     const wasUndisturbed = !mayHaveMetRequest && !context.events.some(isFault);
@@ -260,7 +266,7 @@ export class ClientSession {
       order.isPending = false;
     } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order) && this.repeatsAccepted(order)) {
       await this.sendOnce(order, verb);
-      await settle(context);
+      await waitUntilOnlyPolling(context);
     }
   }
 
@@ -272,7 +278,8 @@ export class ClientSession {
     const { context } = this;
     if (this.hasMetOtherRequest(order)) return true;
     return (
-      allowed(['repeat'], context.spec, order.effect).length > 0 && context.takes('a repeat of the accepted request')
+      faultsNotExcluded(['repeat'], context.spec, order.effect).length > 0 &&
+      context.choosesVariant('a repeat of the accepted request')
     );
   }
 
@@ -289,7 +296,7 @@ export class ClientSession {
   private isLeftToWorker(order: ClientOrder): boolean {
     const { spec, events, time } = this.context;
     if (!hasWorker(spec)) return false;
-    const hasFaultAtProvider = callsIn(events).some((call) => call.fault !== null && !isInternal(call));
+    const hasFaultAtProvider = callsIn(events).some((call) => call.fault !== null && !isToStoreOrOwnService(call));
     const hasTimePassed = time?.jumpMs !== undefined;
     const mayBeDecidedOtherwise = this.hasMetOtherRequest(order) || hasFaultAtProvider || hasTimePassed;
     return hasFaultAtWorker(events) || !mayBeDecidedOtherwise;
@@ -300,7 +307,7 @@ export class ClientSession {
     verb: WritingVerb,
     message: ClientRequestData,
     receiver: Instance,
-    variation?: Variation,
+    variation?: RequestVariation,
   ): CallEvent {
     const route = routeText({ ...message.route, path: pathOf(message) });
     const namesOrder = route.includes(order.name);

@@ -4,9 +4,9 @@
  */
 
 import { PROGRAM } from '../../../conformance/harness/events/events.ts';
-import { watchJob } from '../clock/jobs.ts';
+import { watchWhetherJobActs } from '../clock/jobs.ts';
 import type { RunContext } from './run-context.ts';
-import { settle } from './short-waits.ts';
+import { waitUntilOnlyPolling } from './short-waits.ts';
 
 /** Lets every call arrive that is still on its way. */
 export async function deliverLateCalls({ until, provider }: RunContext): Promise<void> {
@@ -15,18 +15,18 @@ export async function deliverLateCalls({ until, provider }: RunContext): Promise
 }
 
 /** Runs the file's `recover` command, if it has one. A server or a worker may finish the repair after it. */
-export async function recover(context: RunContext): Promise<void> {
+export async function runRecoverCommand(context: RunContext): Promise<void> {
   const { spec, log, tracer } = context;
   if (spec.recover === undefined) return;
   context.provider.endOutages({ alsoOfWorker: true });
-  await tracer?.step();
+  await tracer?.readRecordIfSafe();
   log.note(PROGRAM, 'runs its "recover" command');
   log.phase = 'recover';
   /** The report warns if `recover` never changes anything in any run. */
-  const stopWatchingJob = watchJob(context, spec.recover);
-  await log.aside('recover', context.awaiting(context.helper('recover', spec.recover)));
-  await tracer?.step();
-  if (context.target?.exit === undefined) await settle(context);
+  const stopWatchingJob = watchWhetherJobActs(context, spec.recover);
+  await log.recordHarnessSpan('recover', context.awaiting(context.helper('recover', spec.recover)));
+  await tracer?.readRecordIfSafe();
+  if (context.target?.exit === undefined) await waitUntilOnlyPolling(context);
   stopWatchingJob();
   await deliverLateCalls(context);
 }

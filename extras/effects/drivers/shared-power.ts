@@ -5,7 +5,7 @@
  */
 
 import { PowerCoverage } from '../../../conformance/harness/power/coverage.ts';
-import type { Commitment, Cut, ReplayControl } from '../../../conformance/harness/power/supply.ts';
+import type { Commitment, PowerCut, ReplayControl } from '../../../conformance/harness/power/supply.ts';
 import { SYNC_FAULTS, type SyncFaultName } from '../../../conformance/harness/search/faults.ts';
 import { Disk, type SyncPoint } from '../../../conformance/io/power/disk.ts';
 
@@ -22,7 +22,7 @@ export interface DueCut {
 }
 
 export class SimulatedMachine {
-  readonly cuts: Cut[] = [];
+  readonly cuts: PowerCut[] = [];
   /** Asked at each sync. If it gives a fault, every program is killed. */
   atSync: (point: SyncPoint) => DueCut | undefined = () => undefined;
   private readonly disk: Disk;
@@ -58,7 +58,7 @@ export class SimulatedMachine {
   }
 
   /** Makes all that the folder holds durable, as if it had been set up long ago. */
-  settle(): void {
+  syncAllFiles(): void {
     this.disk.syncAll();
   }
 
@@ -66,7 +66,7 @@ export class SimulatedMachine {
    * Notes that a program has just told another party something, so that a report can name what a cut came after. `text` is a clause, such as "bank
    * was called".
    */
-  committed(text: string): void {
+  noteOutgoingMessage(text: string): void {
     this.lastCommitment = { text, at: this.disk.now };
   }
 
@@ -84,13 +84,13 @@ export class SimulatedMachine {
   }
 
   /** Ends what still runs, loses nothing, and says what was tested, as `PowerCoverage.recall` takes it. */
-  async end(): Promise<ReturnType<PowerCoverage['takeNews']>> {
+  async end(): Promise<ReturnType<PowerCoverage['takeUnsavedTotals']>> {
     await this.cutting;
     await this.disk.close();
     const coverage = new PowerCoverage();
     coverage.noteDisk(this.disk.use);
     coverage.noteCuts(this.cuts);
-    return coverage.takeNews();
+    return coverage.takeUnsavedTotals();
   }
 
   private async cut(): Promise<void> {

@@ -13,13 +13,17 @@ const MAX_SETTLES = 10;
  * Lets the program go on until it has done nothing but polls and heartbeats for `limits.settleMs`. It ends early if the client's next action is to come
  * before the background work.
  */
-export function settle(context: RunParts): Promise<void> {
+export function waitUntilOnlyPolling(context: RunParts): Promise<void> {
   const { watchdog, scheduler, provider } = context;
   const calmMs = Math.max(LEAST_SETTLE_MS, context.spec.limits.settleMs);
   return context.inBackground(async () => {
-    watchdog.stopWatching();
-    await scheduler.advance({ calmMs, mostMs: MAX_SETTLES * calmMs, isOver: () => context.isOvertaking });
-    watchdog.watch('a call to a service', false);
+    watchdog.stopTimeLimit();
+    await scheduler.advance({
+      endsAfterQuietMs: calmMs,
+      mostMs: MAX_SETTLES * calmMs,
+      isOver: () => context.defersBackgroundWork,
+    });
+    watchdog.startTimeLimit('a call to a service', false);
     await context.until(provider.idle());
     watchdog.throwIfHalted();
   });

@@ -6,9 +6,9 @@
  */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { procFile } from '../../../conformance/io/launch/tree.ts';
+import { readProcFile } from '../../../conformance/io/launch/tree.ts';
 import { placeOfTransaction } from '../history/points.ts';
-import { type Unseen, unseen } from '../history/unseen.ts';
+import { type NotSeenLine, notSeenLine } from '../history/unseen.ts';
 import { hasUnreadRequest } from '../sandbox/callers.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { RunContext } from './run-context.ts';
@@ -19,7 +19,7 @@ import type { SqliteStep } from './sqlite-watch.ts';
  * no end.
  */
 export const MAX_TRANSACTIONS = 24;
-export const MAX_IN_BACKGROUND = 8;
+export const MAX_BACKGROUND_TRANSACTIONS = 8;
 
 const KILL_AT = { write: 'kill-before', unlock: 'kill-after' } as const;
 
@@ -32,7 +32,7 @@ export class SqlitePoints {
   /** The server did not read a rival's request while one of its threads was held. */
   wasRivalUnread = false;
   /** A transaction got no faults, since there were too many. */
-  wereTooMany = false;
+  exceededTransactionLimit = false;
   private readonly context: RunContext;
   /** Counts the transactions that were fault points, by scope and writing instance. */
   private readonly counts = new Map<string, { all: number; inBackground: number }>();
@@ -47,8 +47,8 @@ export class SqlitePoints {
    * The lines for "Not seen" about databases whose lock was never given up. Only an unlock shows the end of a transaction, so later ones cannot be
    * told apart.
    */
-  get keptLocks(): readonly Unseen[] {
-    return [...this.writers.keys()].map((name) => unseen('sqlite-lock-kept', { database: name }));
+  get keptLocks(): readonly NotSeenLine[] {
+    return [...this.writers.keys()].map((name) => notSeenLine('sqlite-lock-kept', { database: name }));
   }
 
   readonly atStep = async (step: SqliteStep): Promise<void> => {
@@ -58,7 +58,7 @@ export class SqlitePoints {
     if (step.kind === 'unlock') writers.delete(step.database);
     if (writer === undefined || context.signal.aborted) return;
     await context.scheduler
-      .holding(() => this.pass(step, writer))
+      .withClockHeld(() => this.pass(step, writer))
       .catch((error: unknown) => {
         if (!context.signal.aborted) throw error;
       });
@@ -67,7 +67,7 @@ export class SqlitePoints {
   private async pass({ kind, database }: SqliteStep, { pid, caller }: Writer): Promise<void> {
     const { faults, log, path, scrubbed } = this.context;
     const [callee, injectedBefore] = [scrubbed(database), faults.injectedCount];
-    const isGone = () => procFile(`${pid}/cmdline`) === '';
+    const isGone = () => readProcFile(`${pid}/cmdline`) === '';
     const port = caller.isWorker ? this.context.deployment.front.host.port : caller.host.port;
     /** The thread goes on by itself, unless it is killed. */
     const open = ({ fault, exposure }: CallEvent) => {
@@ -102,8 +102,9 @@ export class SqlitePoints {
     const key = `${faults.scopeName} ${writer.caller.name}`;
     const count = this.counts.get(key) ?? { all: 0, inBackground: 0 };
     const isInBackground = phase === 'background';
-    const isTooMany = count.all >= MAX_TRANSACTIONS || (isInBackground && count.inBackground >= MAX_IN_BACKGROUND);
-    this.wereTooMany ||= isTooMany;
+    const isTooMany =
+      count.all >= MAX_TRANSACTIONS || (isInBackground && count.inBackground >= MAX_BACKGROUND_TRANSACTIONS);
+    this.exceededTransactionLimit ||= isTooMany;
     if (isTooMany) return undefined;
     this.counts.set(key, { all: count.all + 1, inBackground: count.inBackground + Number(isInBackground) });
     return writer;
@@ -111,7 +112,7 @@ export class SqlitePoints {
 
   /** Returns the process and the instance of a thread, or undefined for a command that is not under test, such as a query. */
   private writerOf(thread: number): Writer | undefined {
-    const pid = Number(/^Tgid:\s*(\d+)/m.exec(procFile(`${thread}/status`))?.[1]);
+    const pid = Number(/^Tgid:\s*(\d+)/m.exec(readProcFile(`${thread}/status`))?.[1]);
     const caller = this.context.deployment.instances.find(
       ({ service, pids }) => service.hasFaults && pids.includes(pid),
     );

@@ -6,9 +6,9 @@
 import { closeSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { SUPERVISIONS } from '../../../conformance/io/launch/supervision.ts';
-import { attempt } from '../../../conformance/io/launch/tree.ts';
-import { readLines } from '../../../conformance/io/power/calls.ts';
+import { SUPERVISION_BY_DATA_DIR } from '../../../conformance/io/launch/supervision.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
+import { readSupervisorLines } from '../../../conformance/io/power/calls.ts';
 
 /** A thread waits at one end of its transaction. */
 export interface SqliteStep {
@@ -35,8 +35,8 @@ function isDatabase(path: string): boolean {
 }
 
 export function hasSqliteDatabase(folder: string): boolean {
-  const names = attempt(() => readdirSync(folder, { recursive: true, encoding: 'utf8' })) ?? [];
-  return names.some((name) => attempt(() => isDatabase(join(folder, name))));
+  const names = undefinedIfThrows(() => readdirSync(folder, { recursive: true, encoding: 'utf8' })) ?? [];
+  return names.some((name) => undefinedIfThrows(() => isDatabase(join(folder, name))));
 }
 
 export class SqliteWatch {
@@ -48,17 +48,17 @@ export class SqliteWatch {
   constructor(folder: string, program: string) {
     this.folder = folder;
     const options = ['--sqlite', realpathSync(folder)];
-    SUPERVISIONS.set(folder, {
+    SUPERVISION_BY_DATA_DIR.set(folder, {
       program,
       options: () => options,
       beforeStart: () => {},
-      attach: (socket) => readLines(socket, (line) => void this.answer(line, socket)),
+      attach: (socket) => readSupervisorLines(socket, (line) => void this.answer(line, socket)),
     });
   }
 
   /** Later processes are not watched. */
   close(): void {
-    SUPERVISIONS.delete(this.folder);
+    SUPERVISION_BY_DATA_DIR.delete(this.folder);
   }
 
   private async answer(line: string, socket: Socket): Promise<void> {

@@ -9,13 +9,19 @@
  */
 
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
-import { allowed, isAskedFor } from '../../../conformance/harness/effects-file/spec.ts';
+import { faultsNotExcluded, isAskedFor } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
-import { BEFORE_COMMIT, isAtStore, withCompanion } from '../history/points.ts';
+import { BEFORE_COMMIT, isAtStore, placeWithCompanion } from '../history/points.ts';
 import type { PendingMessage } from '../messages/message.ts';
 import { waitWithinReservation } from './before-commit.ts';
-import { appliesTo, type OrderStep, opposite, type ServerClientFault, sendEarlyAbort } from './client-faults.ts';
-import { COPY } from './concurrent-requests.ts';
+import {
+  clientFaultApplies,
+  type OrderStep,
+  oppositeDecision,
+  type ServerClientFault,
+  sendEarlyAbort,
+} from './client-faults.ts';
+import { DUPLICATE_REQUEST_NAME } from './concurrent-requests.ts';
 import { RivalHold } from './rival-hold.ts';
 
 interface Rival {
@@ -29,14 +35,18 @@ interface Rival {
 function rivalsOf(step: OrderStep): readonly Rival[] {
   const { session, order, verb, first } = step;
   const { spec } = session.context;
-  if (allowed(['rival'], spec, order.effect).length === 0) return [];
+  if (faultsNotExcluded(['rival'], spec, order.effect).length === 0) return [];
   const all: readonly Rival[] = [
-    { fault: 'overlap', name: COPY, send: () => session.sendOnce(order, verb) },
-    { fault: 'race', name: opposite(verb), send: () => session.sendOnce(order, opposite(verb)) },
+    { fault: 'overlap', name: DUPLICATE_REQUEST_NAME, send: () => session.sendOnce(order, verb) },
+    { fault: 'race', name: oppositeDecision(verb), send: () => session.sendOnce(order, oppositeDecision(verb)) },
     { fault: 'overtaken', name: 'abort', send: () => sendEarlyAbort(step) },
-    { fault: 'overlap-other', name: 'another order', send: () => session.sendOnce(step.another?.() ?? order, first) },
+    {
+      fault: 'overlap-other',
+      name: 'another order',
+      send: () => session.sendOnce(step.beginAnotherOrder?.() ?? order, first),
+    },
   ];
-  return all.filter(({ fault }) => appliesTo(fault, step) && isAskedFor(fault, spec, order.effect));
+  return all.filter(({ fault }) => clientFaultApplies(fault, step) && isAskedFor(fault, spec, order.effect));
 }
 
 export class StepRivals {
@@ -71,7 +81,7 @@ export class StepRivals {
     const rival = rivalsOf(step).find(({ fault }) => fault === 'overlap-other');
     const delays = context.faults.injectedCount === 0 ? delaysFor(step) : [];
     if (rival === undefined || delays.length === 0) return;
-    if (context.faultAt(withCompanion(BEFORE_COMMIT, rival.name), delays) === undefined) return;
+    if (context.faultAt(placeWithCompanion(BEFORE_COMMIT, rival.name), delays) === undefined) return;
     await waitWithinReservation(step.session);
     await rival.send();
   }
@@ -85,7 +95,7 @@ export class StepRivals {
     const offered = [...(isAtStore(place) ? ['rival' as const] : []), ...(holdsLock ? [] : delaysFor(step))];
     if (offered.length === 0 || faults.isRetry(`${step.order.name} ${step.verb}`, place)) return undefined;
     for (const rival of rivalsOf(step)) {
-      const fault = faults.offer(withCompanion(place, rival.name), offered);
+      const fault = faults.offer(placeWithCompanion(place, rival.name), offered);
       if (fault !== undefined) return this.run(rival, step, arrival, fault === 'time-passes');
     }
     return undefined;
@@ -104,7 +114,7 @@ export class StepRivals {
     if (this.step !== step) return;
     context.log.noteInjection('rival', `it sends ${rival.name} while it holds ${label}`);
     this.rivalEnded = rival.send().catch(() => {});
-    await this.hold.until(context, this.rivalEnded, step.order.effect.name, label);
+    await this.hold.pauseUntilRivalEnds(context, this.rivalEnded, step.order.effect.name, label);
   }
 }
 

@@ -7,7 +7,7 @@
  */
 
 import { itemsOfOrder, lookUpNames } from '../../../conformance/harness/effects-file/items.ts';
-import { nearestOf, placeOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import { nearestNameSuffix, placeInFileText } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   databasesOf,
   type Invariant,
@@ -18,7 +18,7 @@ import {
 } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { asText, filled, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { asText, leavesOf, valueAtJsonPointer, withPlaceholdersFilled } from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import type { InvariantReading, TermReading } from '../history/history.ts';
 import { isDecimal, sumOf, totalOf } from '../history/sums.ts';
@@ -55,29 +55,37 @@ async function valuesOf(session: ClientSession, term: Term, customers: readonly 
     const canSend = session.requests.canSend(order);
     if (!canSend && wasOnlyRefused(customer, session)) continue;
     if (!canSend) {
-      lookups.miss(place, `this term of ${term.name} was never read: it needs a value that no response had`, true);
+      lookups.noteMissed(
+        place,
+        `this term of ${term.name} was never read: it needs a value that no response had`,
+        true,
+      );
       byQuery.set(customer.name, undefined);
       continue;
     }
-    lookups.find(place);
+    lookups.noteFound(place);
     const message = session.requests.message(order, 'list');
     const { route, values, payload, headers } = message;
     const query = JSON.stringify([
       pathOf(message),
-      filled([route.run, route.sql, route.where], values),
+      withPlaceholdersFilled([route.run, route.sql, route.where], values),
       payload,
       route.call === undefined ? undefined : headers,
     ]);
     if (byQuery.has(query)) continue;
     const answer = await runQuery(session, order);
-    if (answer.status !== 404) lookups.find([...place, 'call']);
+    if (answer.status !== 404) lookups.noteFound([...place, 'call']);
     else
-      lookups.miss([...place, 'call'], `this term of ${term.name} got only 404: correct its path, or its "at"`, true);
+      lookups.noteMissed(
+        [...place, 'call'],
+        `this term of ${term.name} got only 404: correct its path, or its "at"`,
+        true,
+      );
     const all = itemsOfOrder({ ...route, where: {} }, answer, values);
     lookUpNames(place, route, all, lookups);
     const items = itemsOfOrder({ where: {}, ...route }, answer, values);
-    if (items.length > 0) lookups.find([...place, 'value']);
-    else lookups.miss([...place, 'value'], `this term of ${term.name} never had an item`, false);
+    if (items.length > 0) lookups.noteFound([...place, 'value']);
+    else lookups.noteMissed([...place, 'value'], `this term of ${term.name} never had an item`, false);
     byQuery.set(query, totalOf(items.map((item) => amountOf(item, term, session.context.spec))));
   }
   return [...byQuery.values()];
@@ -95,15 +103,15 @@ function wasOnlyRefused({ name }: Customer, { context: { events, spec } }: Clien
 /** The `sum` of SQL is null if it has no rows. */
 function amountOf(item: unknown, { value: pointer, place = [] }: Term, spec: Spec): string {
   if (typeof pointer === 'number') return String(pointer);
-  const value = pointedAt(item, pointer);
+  const value = valueAtJsonPointer(item, pointer);
   const text = value === null ? '0' : asText(value)?.trim();
   if (text !== undefined && isDecimal(text)) return text;
   const fields = leavesOf(item).map(([name]) => `/${name.replaceAll('.', '/')}`);
   const found =
     value === undefined
-      ? `nothing at "${pointer}"${nearestOf(pointer, fields)}`
+      ? `nothing at "${pointer}"${nearestNameSuffix(pointer, fields)}`
       : `no number at "${pointer}", but ${excerpt(JSON.stringify(value))}`;
-  throw new CouldNotRun('adapter', `${placeOf(spec, [...place, 'value'])}: an item of this term has ${found}`);
+  throw new CouldNotRun('adapter', `${placeInFileText(spec, [...place, 'value'])}: an item of this term has ${found}`);
 }
 
 function sourceOf(term: Term, spec: Spec): TermReading {

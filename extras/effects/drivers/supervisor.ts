@@ -9,15 +9,15 @@ import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon
 import { MINUTE, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import { hasPort } from '../../../conformance/harness/effects-file/spec.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { signal } from '../../../conformance/io/launch/tree.ts';
-import type { Values } from '../../../conformance/io/values.ts';
+import { signalIgnoringErrors } from '../../../conformance/io/launch/tree.ts';
+import type { PlaceholderLookup } from '../../../conformance/io/values.ts';
 import { firstJobCallIn } from '../history/jobs.ts';
 import type { Instance } from '../sandbox/instance.ts';
-import { type Handlers, Program } from '../sandbox/program.ts';
-import { launchOf, type Variables } from './launch.ts';
+import { Program, type ProgramHandlers } from '../sandbox/program.ts';
+import { launchOptionsOf, type Variables } from './launch.ts';
 import { becomesReady, lastOutputOf, whyNotReady } from './readiness.ts';
 import type { RunParts } from './run-parts.ts';
-import { settle } from './short-waits.ts';
+import { waitUntilOnlyPolling } from './short-waits.ts';
 
 /** The facts that decide whether a process is to blame for ending by itself. */
 interface ExitCircumstances {
@@ -26,7 +26,7 @@ interface ExitCircumstances {
   readonly hadTimerSkipped: boolean;
 }
 
-interface LaunchOptions extends Pick<Handlers, 'linger'> {
+interface LaunchOptions extends Pick<ProgramHandlers, 'linger'> {
   /** True if the command does not run on the program's simulated machine, so that no power cut hits it. */
   readonly isObserver?: boolean;
   /** The command runs on the host of this instance. */
@@ -43,7 +43,7 @@ export class Supervisor {
   /** Counts the restarts of all instances together. */
   restarts = 0;
   /** The client sets this function. It resolves when the front (the instance that the client drives) takes requests after a start. */
-  greet: () => Promise<void> = async () => {};
+  connectClient: () => Promise<void> = async () => {};
   private readonly run: RunParts;
   private readonly watched = new Set<Program>();
   private readonly crashes = new Map<Instance, number>();
@@ -63,7 +63,7 @@ export class Supervisor {
   }
 
   /** Starts the instance, or starts it again. `linger` is awaited if it exits and leaves child processes running. */
-  start(instance: Instance, values = this.run.values, linger?: Handlers['linger']): Program {
+  start(instance: Instance, values = this.run.values, linger?: ProgramHandlers['linger']): Program {
     const { deployment, log, provider } = this.run;
     const { run: command = '', env, kind, hasFaults } = instance.service;
     if (instance.program !== undefined && !this.isOpeningSystem) {
@@ -86,7 +86,7 @@ export class Supervisor {
   launch(
     command: string,
     variables: Variables,
-    values: Values,
+    values: PlaceholderLookup,
     { linger, instance, isObserver = false }: LaunchOptions = {},
   ): Program {
     const { deployment, scheduler, watchdog } = this.run;
@@ -96,10 +96,15 @@ export class Supervisor {
       deployment.isContaminated = true;
       watchdog.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
     };
-    const launch = { ...launchOf(this.run, command, variables, values, instance), ...(isObserver && { isObserver }) };
+    const launch = {
+      ...launchOptionsOf(this.run, command, variables, values, instance),
+      ...(isObserver && { isObserver }),
+    };
     const program = new Program(launch, { linger, flooded, killed: machine && (() => machine.afterKill()) });
     /** A waiter learns of the command's end only once its leftovers are cleaned up, and no time may pass in between. */
-    void program.process.exited.then(() => scheduler.holding(() => Promise.race([program.exited, program.lingering])));
+    void program.process.exited.then(() =>
+      scheduler.withClockHeld(() => Promise.race([program.exited, program.lingering])),
+    );
     deployment.programs.push(program);
     deployment.followers?.add(program.process.child.pid);
     machine?.add(program);
@@ -118,7 +123,7 @@ export class Supervisor {
     at?: string,
   ): Promise<string> {
     const { watchdog, deployment } = this.run;
-    watchdog.watch(`"${name}"`, false, timesTheLimit);
+    watchdog.startTimeLimit(`"${name}"`, false, timesTheLimit);
     const instance = at === undefined ? undefined : this.replicaOf(at);
     const program = this.launch(command, instance?.service.env ?? {}, values, { instance });
     deployment.untestedPrograms.push(program);
@@ -138,9 +143,9 @@ export class Supervisor {
   /** Stops every process of these instances, as a busy machine may. Returns a function that lets them go on. */
   pause(instances: readonly Instance[]): () => void {
     const pids = withoutTracers(instances.flatMap((instance) => instance.pids));
-    for (const pid of pids) signal(pid, 'SIGSTOP');
+    for (const pid of pids) signalIgnoringErrors(pid, 'SIGSTOP');
     return () => {
-      for (const pid of pids) signal(pid, 'SIGCONT');
+      for (const pid of pids) signalIgnoringErrors(pid, 'SIGCONT');
     };
   }
 
@@ -172,13 +177,13 @@ export class Supervisor {
     for (const { name, sandbox } of spec.services) {
       if (sandbox === undefined) continue;
       const { network, port } = deployment.site.topology.hostOf(name);
-      const withPort: Values = (placeholder) => (placeholder === 'port' ? port : values(placeholder));
+      const withPort: PlaceholderLookup = (placeholder) => (placeholder === 'port' ? port : values(placeholder));
       const program = this.launch(sandbox, {}, withPort, { isObserver: true });
       deployment.untestedPrograms.push(program);
       const isListening = async () => (await network.connect(port).catch(() => undefined))?.destroy() !== undefined;
       if (!(await until(program.process.ready(isListening, spec.limits.runMs))))
         throw new CouldNotRun('adapter', `the service ${name} did not listen on {port}: ${program.lastOutput}`);
-      deployment.upstreams.set(name, () => scheduler.holding(() => network.connect(port)));
+      deployment.upstreams.set(name, () => scheduler.withClockHeld(() => network.connect(port)));
     }
   }
 
@@ -187,7 +192,7 @@ export class Supervisor {
    * server makes when it starts, so they come second, unless a server exits and may need them. Then all are left alone, and
    * show their routine.
    */
-  async openSystem(): Promise<void> {
+  async startServices(): Promise<void> {
     const { deployment, watchdog } = this.run;
     const lasting = deployment.instances.filter(
       ({ service }) => service.kind !== 'script' && service.run !== undefined,
@@ -197,7 +202,7 @@ export class Supervisor {
     const missing = lasting.filter(({ program }) => program === undefined);
     if (missing.length === 0) return;
     const isFirstServer = (each: Instance) => !each.isWorker && deployment.replicasOf(each.service.name)[0] === each;
-    watchdog.stopWatching();
+    watchdog.stopTimeLimit();
     this.isOpeningSystem = true;
     deployment.isStarting = true;
     const firstServers = missing.filter(isFirstServer);
@@ -210,7 +215,7 @@ export class Supervisor {
     this.isOpeningSystem = false;
     this.crashes.clear();
     deployment.isStarting = false;
-    await deployment.keep();
+    await deployment.saveStoreContents();
   }
 
   /** Resolves when all services are up. */
@@ -224,7 +229,7 @@ export class Supervisor {
     const { program } = deployment.front;
     if (needsConnecting && (this.ready === undefined || this.connectedProgram !== program)) {
       this.connectedProgram = program;
-      this.ready = until(scheduler.holding(this.greet));
+      this.ready = until(scheduler.withClockHeld(this.connectClient));
     }
     await this.ready;
   }
@@ -234,7 +239,7 @@ export class Supervisor {
     await this.ensureRunning();
     for (let restarts = -1; restarts < this.restarts;) {
       restarts = this.restarts;
-      await settle(this.run);
+      await waitUntilOnlyPolling(this.run);
       await this.ensureRunning();
     }
   }
@@ -282,12 +287,12 @@ export class Supervisor {
     const [firstEvent, startedAt, offsetAtStart] = [events.length, now(), deployment.offset];
     /** No time passes until it is running again, unless a fault keeps it down. */
     const restartWhenGone = async () => {
-      await scheduler.holding(() => program.exited);
+      await scheduler.withClockHeld(() => program.exited);
       await time?.downtime;
       watchdog.throwIfHalted();
       const hasWorked = now() - startedAt >= MINUTE || firstJobCallIn(events, firstEvent) !== undefined;
       /** No step is made between two starts, so an earlier skip would excuse a crash at every start for ever. */
-      const hadTimerSkipped = scheduler.hasJustSkipped && deployment.offset > offsetAtStart;
+      const hadTimerSkipped = scheduler.hasJustSkippedTimer && deployment.offset > offsetAtStart;
       if (!program.isKilled) this.noteExitWithoutKill(instance, program, { hasWorked, hadTimerSkipped });
       watchdog.throwIfHalted();
       if (this.isOpeningSystem) await scheduler.hold({ mostMs: backoffAfter(this.crashes.get(instance) ?? 1) });
@@ -301,7 +306,11 @@ export class Supervisor {
   }
 
   /** A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, ends the run. */
-  private noteExitWithoutKill(instance: Instance, ended: Program, { hasWorked, hadTimerSkipped }: ExitCircumstances): void {
+  private noteExitWithoutKill(
+    instance: Instance,
+    ended: Program,
+    { hasWorked, hadTimerSkipped }: ExitCircumstances,
+  ): void {
     const { spec, isFaultless, log, watchdog, deployment } = this.run;
     /** Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. */
     const hasExitedAfterWork = ended.exit?.code === 0 && hasWorked;

@@ -3,8 +3,8 @@
  * during or just after that sync. This file connects the simulated machine, which sees the syncs, to the run's schedule.
  */
 
-import { allowed } from '../../../conformance/harness/effects-file/spec.ts';
-import { offerAt } from '../../../conformance/harness/power/faults.ts';
+import { faultsNotExcluded } from '../../../conformance/harness/effects-file/spec.ts';
+import { faultPointOfSync } from '../../../conformance/harness/power/faults.ts';
 import type { SyncFaultName } from '../../../conformance/harness/search/faults.ts';
 import type { RunParts } from './run-parts.ts';
 
@@ -14,13 +14,13 @@ const WHEN: Readonly<Record<SyncFaultName, string>> = {
   'power-cut-after-sync': 'just after',
 };
 
-export function offerSyncs({ deployment, faults, spec, log }: RunParts): void {
+export function makeSyncsFaultPoints({ deployment, faults, spec, log }: RunParts): void {
   const { machine } = deployment;
   if (machine === undefined) return;
   machine.atSync = (point) => {
     if (deployment.isStarting) return undefined;
-    const [place, names] = offerAt(point);
-    const fault = faults.offer(place, allowed(names, spec));
+    const [place, names] = faultPointOfSync(point);
+    const fault = faults.offer(place, faultsNotExcluded(names, spec));
     if (fault === undefined) return undefined;
     const how = `${WHEN[fault]} the sync of ${point.path || 'its folder'}`;
     log.noteCrash(`loses power ${how}`, `lost power ${how}`);

@@ -4,7 +4,7 @@
  * is a *sighting*. `advice/last-change.ts` then names the step between the last two sightings that differ.
  */
 
-import { type EffectSpec, isLocal } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, isCommandOrSql } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import { isSql, type Sighting } from '../../../conformance/harness/events/records.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
@@ -30,7 +30,7 @@ export class Tracer {
   readonly sightings: Sighting[] = [];
   isReading = false;
   /** The program made a call during a reading. The reading may itself have changed the record, so no sighting is used. */
-  isSpoilt = false;
+  hasDisturbedProgram = false;
   private readonly context: TracerContext;
   private readonly read: () => Promise<Sighting['values']> | undefined;
   private heldCalls = 0;
@@ -44,26 +44,26 @@ export class Tracer {
   }
 
   /** Takes a sighting if that is safe at the moment. An SQL query always is. */
-  async step(): Promise<void> {
+  async readRecordIfSafe(): Promise<void> {
     const { events, target } = this.context;
-    if (isSql(this.record)) return this.look();
+    if (isSql(this.record)) return this.readRecordNow();
     const openCount = openRequests(events, preciseTime()).length;
     /** Each held call stops one request. Any further open request is running. */
     this.isRacing = this.isRacing ? openCount > 0 : openCount > this.heldCalls;
     /** A server that waits for a call may be unable to answer a query, but a command can read the record without it. */
     const isServerUp = !target?.isKilled && target?.process.exit === undefined;
     const isServerIdle = isServerUp && openCount === 0 && this.heldCalls === 0;
-    const isReadByCommand = this.record.routes.some((route) => route.verb === 'list' && isLocal(route));
+    const isReadByCommand = this.record.routes.some((route) => route.verb === 'list' && isCommandOrSql(route));
     const isReadable = isServerIdle || isReadByCommand;
-    if (isReadable && !this.isRacing && this.sightings.length < MAX_SIGHTINGS) await this.look();
+    if (isReadable && !this.isRacing && this.sightings.length < MAX_SIGHTINGS) await this.readRecordNow();
   }
 
   /** Holds a call of the program for a sighting, and then for whatever else it must wait for, such as a rival. */
-  async holding(furtherHold: () => Promise<void> | undefined): Promise<void> {
-    this.isSpoilt ||= this.isReading && !isSql(this.record);
+  async pauseCallForReading(furtherHold: () => Promise<void> | undefined): Promise<void> {
+    this.hasDisturbedProgram ||= this.isReading && !isSql(this.record);
     this.heldCalls++;
     try {
-      await this.step();
+      await this.readRecordIfSafe();
       await furtherHold();
     } finally {
       this.heldCalls--;
@@ -71,11 +71,11 @@ export class Tracer {
   }
 
   /** Takes a sighting now. If the query fails, as it may at a locked or half-written file, there is none. */
-  async look(): Promise<void> {
+  async readRecordNow(): Promise<void> {
     if (this.isReading) return;
     this.isReading = true;
     try {
-      const [from, values] = [preciseTime(), await this.context.scheduler.holding(this.read)];
+      const [from, values] = [preciseTime(), await this.context.scheduler.withClockHeld(this.read)];
       if (values !== undefined) this.sightings.push({ from, to: preciseTime(), values });
     } catch (error) {
       if (!(error instanceof CouldNotRun) && !this.context.signal.aborted) throw error;

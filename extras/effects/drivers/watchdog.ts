@@ -6,9 +6,9 @@
  */
 
 import { PROGRAM } from '../../../conformance/harness/events/events.ts';
-import { afterWaiting, preciseTime } from '../../../conformance/io/clock.ts';
+import { preciseTime, setStallTolerantTimeout } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import type { Limit } from '../history/history.ts';
+import type { ExceededRunLimit } from '../history/history.ts';
 import type { EventLog } from './event-log.ts';
 import type { FaultPoints } from './fault-points.ts';
 
@@ -21,7 +21,7 @@ export class Halted extends Error {
 
 export class Watchdog {
   /** The limit that the program has run into. */
-  limit: Limit | undefined;
+  limit: ExceededRunLimit | undefined;
   /** The reason why the run gets no verdict. */
   problem: CouldNotRun | undefined;
   private readonly runMs: number;
@@ -52,25 +52,25 @@ export class Watchdog {
    * The time counts from the end of the last fault, since a program may wait out an outage. When it is over, the program is
    * blamed for a hang only if `what` is under test and a fault was injected. In every other case the run gets no verdict.
    */
-  watch(what: string, isUnderTest = true, timesTheLimit = 1): void {
+  startTimeLimit(what: string, isUnderTest = true, timesTheLimit = 1): void {
     const limitMs = this.runMs * timesTheLimit;
     const why = `${what} was ended after ${limitMs} ms: it hangs, or needs a higher "limits": { "runMs": … }`;
     const expire = () => {
       const leftMs = this.lastFaultEndsAt + limitMs - preciseTime();
       if (leftMs > 0) {
-        this.cancelTimer = afterWaiting(leftMs, expire);
+        this.cancelTimer = setStallTolerantTimeout(leftMs, expire);
         return;
       }
-      this.stopWatching();
-      if (isUnderTest && this.faults.injectedCount > 0) this.endAt({ kind: 'time', what });
+      this.stopTimeLimit();
+      if (isUnderTest && this.faults.injectedCount > 0) this.haltAtLimit({ kind: 'time', what });
       else this.halt(new CouldNotRun('target', why));
     };
-    this.stopWatching();
+    this.stopTimeLimit();
     this.watchedUntil = Infinity;
-    this.cancelTimer = afterWaiting(limitMs, expire);
+    this.cancelTimer = setStallTolerantTimeout(limitMs, expire);
   }
 
-  stopWatching(): void {
+  stopTimeLimit(): void {
     this.cancelTimer?.();
     this.watchedUntil = preciseTime();
   }
@@ -94,7 +94,7 @@ export class Watchdog {
   pause(ms: number): Promise<void> {
     let cancel: (() => void) | undefined;
     const passed = new Promise<void>((done) => {
-      cancel = afterWaiting(ms, done);
+      cancel = setStallTolerantTimeout(ms, done);
     });
     return this.until(passed).catch(cancel);
   }
@@ -109,7 +109,7 @@ export class Watchdog {
   }
 
   /** Ends the run, because the program has taken too long or made too many calls. */
-  endAt(limit: Limit): void {
+  haltAtLimit(limit: ExceededRunLimit): void {
     if (this.signal.aborted) return;
     this.limit = limit;
     if (limit.kind === 'time') this.log.note(PROGRAM, `is not through after ${this.runMs} ms, and is ended`);

@@ -13,15 +13,15 @@
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { allowed, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { faultsNotExcluded, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import { hasReplicas } from '../file/queries.ts';
 import { firstJobCallIn } from '../history/jobs.ts';
-import { withCompanion } from '../history/points.ts';
+import { placeWithCompanion } from '../history/points.ts';
 import type { PendingMessage } from '../messages/message.ts';
-import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
-import { COPY } from './concurrent-requests.ts';
+import { CAN_IDENTIFY_CALLING_PROCESS } from '../sandbox/callers.ts';
+import { DUPLICATE_REQUEST_NAME } from './concurrent-requests.ts';
 import type { RunParts } from './run-parts.ts';
 import { blockedTimeoutFor, holdForRival } from './short-waits.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -39,7 +39,7 @@ export class WorkerRaces {
   /** A job was held for a request or a script that did not end without it. */
   hasHeldJobInVain = false;
   /** Set by a driver without concurrent requests of its own, while the client's last request may be sent again. */
-  sendCopy: (() => Promise<unknown>) | undefined;
+  sendDuplicateRequest: (() => Promise<unknown>) | undefined;
   private readonly context: WorkerRacesContext;
   private readonly openRequests = new Set<Promise<unknown>>();
   /** For each call that `awaitResponses` holds, the function that lets it go on. */
@@ -58,12 +58,12 @@ export class WorkerRaces {
   }
 
   /** Is called with each request, webhook and start of a script. Jobs wait for its end, and a paused worker goes on if the request seems to wait for it. */
-  track<T>(request: Promise<T>, name?: string): Promise<T> {
+  trackOpenRequest<T>(request: Promise<T>, name?: string): Promise<T> {
     const { context } = this;
     if (!hasWorker(context.spec)) return request;
     const noteEnd = () => {
       this.openRequests.delete(ended);
-      if (context.isOvertaking) this.pauseWorker();
+      if (context.defersBackgroundWork) this.pauseWorker();
     };
     const ended: Promise<void> = request.then(noteEnd, noteEnd);
     this.openRequests.add(ended);
@@ -91,7 +91,12 @@ export class WorkerRaces {
     });
     const { rivalMs, runMs } = context.spec.limits;
     const until = Promise.race([Promise.all(awaited), released]);
-    await context.scheduler.advance({ calmMs: rivalMs, mostMs: Math.max(rivalMs, runMs), until, mayEndRestless: true });
+    await context.scheduler.advance({
+      endsAfterQuietMs: rivalMs,
+      mostMs: Math.max(rivalMs, runMs),
+      until,
+      mayEndWhileBusy: true,
+    });
     if (isReleased) return;
     this.hasHeldJobInVain ||= awaited.some((request) => openRequests.has(request));
     /** The job's further calls do not wait for these requests again. */
@@ -133,11 +138,12 @@ export class WorkerRaces {
    */
   holdIfDue(arrival: PendingMessage): Promise<void> | undefined {
     const { spec, faults, time, action } = this.context;
-    if (!(hasWorker(spec) || hasReplicas(spec)) || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
+    if (!(hasWorker(spec) || hasReplicas(spec)) || !CAN_IDENTIFY_CALLING_PROCESS || this.state !== 'before race')
+      return undefined;
     if (faults.isRetry('worker', arrival.place)) return undefined;
-    const rival = allowed(['rival'], spec, action);
+    const rival = faultsNotExcluded(['rival'], spec, action);
     const offer = (companion: string, names: readonly FaultName[]) =>
-      names.length === 0 ? undefined : faults.offer(withCompanion(arrival.place, companion), names);
+      names.length === 0 ? undefined : faults.offer(placeWithCompanion(arrival.place, companion), names);
 
     if (this.mayHaveQueuedJob(arrival) && offer(THE_WORKER, rival)) return this.letWorkerOvertake(arrival);
     if (this.mayMeetReplica(arrival)) return offer(ANOTHER_REPLICA, rival) && this.raceWithReplica(arrival);
@@ -152,8 +158,10 @@ export class WorkerRaces {
     const delay = mayBeDelayed && time !== undefined ? time.faults(action) : [];
     const due = offer(ANOTHER_CONSUMER, [...rival, ...delay]);
     if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
-    const { sendCopy } = this;
-    return sendCopy !== undefined && offer(COPY, rival) ? this.raceWithCopy(arrival, sendCopy) : undefined;
+    const { sendDuplicateRequest: sendCopy } = this;
+    return sendCopy !== undefined && offer(DUPLICATE_REQUEST_NAME, rival)
+      ? this.raceWithCopy(arrival, sendCopy)
+      : undefined;
   }
 
   private mayHaveQueuedJob({ caller, isWrite }: PendingMessage): boolean {
@@ -180,19 +188,19 @@ export class WorkerRaces {
     const isSamePoll = ({ from, place }: CallEvent) => others.includes(from) && place === (latestPoll?.place ?? place);
     const hasOtherPolled = () => callsIn(events.slice(firstEvent)).some(isSamePoll);
     const { settleMs, repairMs, runMs } = spec.limits;
-    return this.racing(async () => {
+    return this.runAsForcedRace(async () => {
       await scheduler.hold({ mostMs: scheduler.isVirtual ? nearHorizonOf(spec) : repairMs, isOver: hasOtherPolled });
-      await scheduler.hold({ calmMs: settleMs, mostMs: runMs });
+      await scheduler.hold({ endsAfterQuietMs: settleMs, mostMs: runMs });
     });
   }
 
   /** While a call of a job is held, every other consumer works on what the queue gives it. */
   letOtherConsumersGoOn(): Promise<void> {
-    return this.racing(() => this.letWorkerGoOn());
+    return this.runAsForcedRace(() => this.letWorkerGoOn());
   }
 
   /** Marks the work as the run's race, during which `awaitResponses` holds no job. Such calls may be nested. */
-  async racing(work: () => Promise<void>): Promise<void> {
+  async runAsForcedRace(work: () => Promise<void>): Promise<void> {
     const outer = this.state;
     this.state = 'in race';
     await work().finally(() => {
@@ -202,7 +210,7 @@ export class WorkerRaces {
 
   private letWorkerOvertake({ label }: PendingMessage): Promise<void> {
     this.context.log.noteInjection('rival', `it lets the worker go on while it holds ${label}`);
-    return this.racing(async () => {
+    return this.runAsForcedRace(async () => {
       /** A quick worker has begun its job before this write came, and is held for the response. */
       this.releaseHeldJobs();
       await this.letWorkerGoOn(this.context.root?.requestMs?.[this.latestRequest ?? '']);
@@ -211,7 +219,7 @@ export class WorkerRaces {
 
   private raceWithConsumer({ label, isGone }: PendingMessage, isAfterDelay: boolean): Promise<void> {
     const { log, time } = this.context;
-    return this.racing(async () => {
+    return this.runAsForcedRace(async () => {
       if (isAfterDelay) {
         await time?.hold(label, isGone);
       } else log.noteInjection('rival', `it lets other consumers go on while it holds ${label}`);
@@ -221,8 +229,8 @@ export class WorkerRaces {
 
   private raceWithCopy({ label }: PendingMessage, sendCopy: () => Promise<unknown>): Promise<void> {
     const { log } = this.context;
-    log.noteInjection('rival', `it sends ${COPY} while it holds ${label}`);
-    return this.racing(async () => {
+    log.noteInjection('rival', `it sends ${DUPLICATE_REQUEST_NAME} while it holds ${label}`);
+    return this.runAsForcedRace(async () => {
       const isOver = await holdForRival(this.context, sendCopy(), this.latestRequest);
       if (isOver) await this.letOtherConsumersGoOn();
       else log.note(CLIENT, `lets ${label} go on, since the second request waits`);
@@ -240,7 +248,7 @@ export class WorkerRaces {
     const firstEvent = events.length;
     const hasBegunJob = () => firstJobCallIn(events, firstEvent) !== undefined;
     await scheduler.hold({ mostMs: requestMs + pickupMs, isOver: hasBegunJob });
-    await scheduler.hold({ calmMs: settleMs, mostMs: runMs });
+    await scheduler.hold({ endsAfterQuietMs: settleMs, mostMs: runMs });
     if (hasBegunJob() && workMs > settleMs) await scheduler.hold({ mostMs: workMs });
   }
 }

@@ -16,7 +16,7 @@ import type { InstalledServer } from '../database/store.ts';
 import { fieldsIn } from '../history/content.ts';
 import type { Transport } from '../messages/message.ts';
 import type { EdgeContext } from './context.ts';
-import { passOnEdge, shapeOfName } from './edge-messages.ts';
+import { nameWithoutIds, relayWithFaults } from './edge-messages.ts';
 
 /** A restart of the broker may take this long without counting against the run's time limit. */
 const RESTART_MS = 60_000;
@@ -51,7 +51,7 @@ export class BrokerEdge implements InstalledServer {
 
   value(part: string): unknown {
     const { name, kind } = this.service;
-    const { host, port } = this.host?.site.topology.entranceOf(name) ?? {};
+    const { host, port } = this.host?.site.topology.relayAddressOf(name) ?? {};
     const url = kind === 'nats' ? `nats://${host}:${port}` : `amqp://guest:guest@${host}:${port}`;
     return new Map<string, unknown>(Object.entries({ url, host, port })).get(part);
   }
@@ -78,7 +78,7 @@ export class BrokerEdge implements InstalledServer {
     await broker.start();
     await broker.clear();
     /** This warning is reported only if no run calls `lookups.find` for the broker. */
-    host.lookups.miss(service.place, `no message passed ${service.name} while it was tested`, false);
+    host.lookups.noteMissed(service.place, `no message passed ${service.name} while it was tested`, false);
     host.site.topology.accept(service.name, (near) => {
       this.sockets.add(near.on('close', () => this.sockets.delete(near)));
       broker
@@ -94,13 +94,13 @@ export class BrokerEdge implements InstalledServer {
   private async passMessage(message: BrokerMessage, near: Socket): Promise<void> {
     const { host, service } = this;
     if (host === undefined) return message.send(true);
-    if (host.isTrying) host.lookups.find(service.place);
-    await passOnEdge(host, {
+    if (host.isTrying) host.lookups.noteFound(service.place);
+    await relayWithFaults(host, {
       caller: host.deployment.callerOf(near),
       callee: service.name,
       mayRestartCallee: service.has?.includes('restart') === true,
       sort: message.sort,
-      label: `${message.verb} ${shapeOfName(message.subject, host)}`.trimEnd(),
+      label: `${message.verb} ${nameWithoutIds(message.subject, host)}`.trimEnd(),
       content: message.content,
       /** `withNames` replaces the values that differ between runs by placeholders, such as `{order}`. */
       fields: () => partsOf(message).map(host.withNames).flatMap(fieldsIn),
@@ -115,7 +115,7 @@ export class BrokerEdge implements InstalledServer {
     return {
       carryOut: async (_, reply) => {
         if (event.fault === 'restart') await this.restart(host);
-        else if (reply === 'lost') await host.scheduler.holding(() => message.send(false));
+        else if (reply === 'lost') await host.scheduler.withClockHeld(() => message.send(false));
         else await message.send(true);
         event.doneAt = preciseTime();
       },
@@ -130,6 +130,6 @@ export class BrokerEdge implements InstalledServer {
   private async restart({ scheduler, disturbed, refuse }: EdgeContext): Promise<void> {
     await scheduler.hold({ mostMs: 0 });
     disturbed(RESTART_MS);
-    await scheduler.holding(() => this.broker.restart().catch(refuse));
+    await scheduler.withClockHeld(() => this.broker.restart().catch(refuse));
   }
 }

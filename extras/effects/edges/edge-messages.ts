@@ -12,8 +12,8 @@ import type { CallEvent, Field, MessageSort } from '../../../conformance/harness
 import type { MessageFault } from '../../../conformance/harness/search/faults.ts';
 import { CALL_DELAYS, type DelayKind } from '../clock/time.ts';
 import { shapeOfKey } from '../database/commands.ts';
-import { onEdge } from '../history/points.ts';
-import { unseen } from '../history/unseen.ts';
+import { placeOnEdge } from '../history/points.ts';
+import { notSeenLine } from '../history/unseen.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { EdgeContext } from './context.ts';
@@ -58,12 +58,12 @@ const WAITS_AT: Readonly<Record<MessageSort, readonly DelayKind[]>> = {
 const WORD_WITH_DIGIT = /^(v\d+|\d[g-z][a-z]*)$/;
 
 /** A path or a routing key without its ids, which differ from run to run: `/debit/{account}/?`. */
-export const shapeOfName = (name: string, { withNames }: EdgeContext): string =>
+export const nameWithoutIds = (name: string, { withNames }: EdgeContext): string =>
   withNames(name)
     .replace(/[()]/g, '')
     .replace(/[^/. ]+/g, (part) => (WORD_WITH_DIGIT.test(part) ? part : shapeOfKey(part)));
 
-export async function passOnEdge(context: EdgeContext, message: EdgeMessage): Promise<void> {
+export async function relayWithFaults(context: EdgeContext, message: EdgeMessage): Promise<void> {
   const { caller, callee, sort, label, isGone, open } = message;
   const { polls, path } = context;
   const place = placeOf(message);
@@ -83,7 +83,7 @@ export async function passOnEdge(context: EdgeContext, message: EdgeMessage): Pr
   }
 
   const isRoutine = polls.isRoutineInForm(place, form);
-  if (isRoutine && sort === 'call') context.unseen.push(unseen('routine-call', { call: place }));
+  if (isRoutine && sort === 'call') context.unseen.push(notSeenLine('routine-call', { call: place }));
   if (!isRoutine) polls.noticeCall(place);
   const isPossible = (fault: MessageFault) =>
     fault === 'restart' ? message.mayRestartCallee : caller.service.hasFaults;
@@ -117,5 +117,5 @@ const contentDigestOf = ({ content = '' }: EdgeMessage): string =>
   );
 
 function placeOf({ caller: { service }, callee, sort, label }: EdgeMessage): string {
-  return sort === 'deliver' ? onEdge(callee, service.name, label) : onEdge(service.name, callee, label);
+  return sort === 'deliver' ? placeOnEdge(callee, service.name, label) : placeOnEdge(service.name, callee, label);
 }

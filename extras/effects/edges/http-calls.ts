@@ -16,7 +16,7 @@ import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import type { EdgeContext } from './context.ts';
-import { passOnEdge, shapeOfName } from './edge-messages.ts';
+import { nameWithoutIds, relayWithFaults } from './edge-messages.ts';
 
 /** These headers concern one connection, and are not passed on. */
 const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|expect|upgrade|http2-settings)$/i;
@@ -40,12 +40,12 @@ export async function passHttpCall(
   context.deployment.credentials.addRequest(url, headers);
   const [path = '', query = ''] = url.split(/\?(.*)/s);
   const text = body.toString('latin1');
-  await passOnEdge(context, {
+  await relayWithFaults(context, {
     caller,
     callee: callee.name,
     mayRestartCallee: callee.hasFaults,
     sort: READING_METHODS.includes(method) ? 'read' : 'call',
-    label: `${method} ${shapeOfName(path, context)}`,
+    label: `${method} ${nameWithoutIds(path, context)}`,
     content: `${query} ${text}`,
     fields: () => [...path.split('/'), query, text].map(context.withNames).flatMap(fieldsIn),
     isGone: () => !socket.readable,
@@ -82,7 +82,7 @@ class HttpCall implements Transport {
     context.record({ type: 'late', call: event, changes: [] });
     /** No client waits for this call, so it must let the callee's sleeps pass by itself. */
     const handled = Promise.race([this.forward(false), scheduler.after(spec.limits.runMs)]);
-    await scheduler.awaiting(handled, horizonOf(spec));
+    await scheduler.awaitSkippingSleeps(handled, horizonOf(spec));
   }
 
   async answer(what: Parameters<Transport['answer']>[0]): Promise<void> {
@@ -104,7 +104,7 @@ class HttpCall implements Transport {
     this.receiver = receiver;
     event.receiver = receiver.name;
     /** `withClockHeld` keeps the virtual clock still while the harness connects. */
-    const socket = await context.scheduler.holding(() => receiver.connect(this.exchange.port));
+    const socket = await context.scheduler.withClockHeld(() => receiver.connect(this.exchange.port));
     /** A callee sees it when its caller hangs up, and may then stop its work. */
     if (isPrompt) outgoing.once('close', () => socket?.destroy());
     try {

@@ -8,7 +8,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { OwnService } from '../../../conformance/harness/effects-file/spec.ts';
 import { within } from '../../../conformance/io/clock.ts';
-import { unseen } from '../history/unseen.ts';
+import { notSeenLine } from '../history/unseen.ts';
 import { Connection } from '../sandbox/exchanges.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import type { EdgeContext } from './context.ts';
@@ -71,7 +71,7 @@ export class ServiceEdge {
     const hasBytes = readable(near);
     const isSilent =
       !this.httpPorts.has(near.localPort) &&
-      !(await this.context.scheduler.holding(() => within(hasBytes, SILENCE_MS)));
+      !(await this.context.scheduler.withClockHeld(() => within(hasBytes, SILENCE_MS)));
     if (isSilent) {
       const far = await this.connect(near);
       const hasGreeted = await Promise.race([hasBytes.then(() => false), readable(far)]);
@@ -91,9 +91,9 @@ export class ServiceEdge {
     const { site } = this.context;
     const { name } = this.service;
     /** This adds a line under "Not seen" to the report. */
-    this.context.unseen.push(unseen('unknown-protocol', { service: name }));
-    const server = { port: near.localPort ?? site.topology.entranceOf(name).port, service: name };
-    new Connection(near, far, server, () => site.visitor?.exchanges);
+    this.context.unseen.push(notSeenLine('unknown-protocol', { service: name }));
+    const server = { port: near.localPort ?? site.topology.relayAddressOf(name).port, service: name };
+    new Connection(near, far, server, () => site.currentHandler?.exchanges);
   }
 
   /** What follows an upgrade, as to a WebSocket, is of an unknown protocol. A server is free to ignore the offer of HTTP/2. */
@@ -111,7 +111,7 @@ export class ServiceEdge {
   private async connect({ localPort }: Socket): Promise<Socket> {
     const { supervisor, scheduler } = this.context;
     const receiver = await supervisor.reach(this.service.name);
-    const far = await scheduler.holding(() => receiver.connect(localPort));
+    const far = await scheduler.withClockHeld(() => receiver.connect(localPort));
     if (far === undefined) throw new Error('nothing listens');
     return this.tracked(far);
   }

@@ -8,7 +8,7 @@ import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetim
 import type { EffectSpec, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
 /** Whether a matcher under `outcome` is a text such as "1", which was likely meant as an exit code. "402" is likely a printed HTTP status. */
-export const isQuotedCode = (matcher: string | number): boolean =>
+export const isQuotedExitCode = (matcher: string | number): boolean =>
   typeof matcher === 'string' && /^\d\d?$/.test(matcher);
 
 export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind }) => kind === 'redis');
@@ -17,7 +17,7 @@ export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind
  * Whether the action must never succeed (`atMost` is 0). A saga may accept such a request, and compensate later. Its `pending` response then
  * promises that nothing will stay.
  */
-export const isRefusedLater = ({ name }: EffectSpec, { actions }: Spec): boolean =>
+export const mustNeverSucceed = ({ name }: EffectSpec, { actions }: Spec): boolean =>
   actions.some((action) => action.name === name && action.atMost === 0);
 
 export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);

@@ -2,7 +2,7 @@
  * Finds mistakes in an effects file that its schema lets through: unknown placeholders, such as `{ordr}`, and fields in a place where they do
  * nothing.
  *
- * Findings go to `lookups`, under their path in the file. `hint` notes a warning. `miss` notes a name that was not found, and if its last argument
+ * Findings go to `lookups`, under their path in the file. `hint` notes a warning. `noteMissed` notes a name that was not found, and if its last argument
  * is true, the test cannot pass. In the `Spec`, `ownServices` are the user's code, `installed` are the stores and brokers, and `services` are the
  * mocked providers. An effect with `at` is made at that provider, and one without it by the program itself.
  */
@@ -11,8 +11,8 @@ import { MEANING_NAMES } from '../../../conformance/harness/effects-file/answer-
 import {
   type EffectsFilePath,
   isPartOf,
-  type Lookups,
-  nearestOf,
+  type NameLookupLog,
+  nearestNameSuffix,
 } from '../../../conformance/harness/effects-file/lookups.ts';
 import { PROVIDER_EFFECT, PROVIDER_ROUTE } from '../../../conformance/harness/effects-file/provider-schema.ts';
 import {
@@ -21,20 +21,20 @@ import {
   isCreating,
   isDatabase,
   keptNamesOf,
-  providersOf,
+  providerEffectsBehind,
   type RouteSpec,
   type Spec,
 } from '../../../conformance/harness/effects-file/spec.ts';
-import { isObject, memberAt, placeholdersIn } from '../../../conformance/io/values.ts';
-import { misspeltName } from '../../../model/nearest-name.ts';
-import { isQuotedCode } from './queries.ts';
+import { isObject, placeholdersIn, valueAtFieldPath } from '../../../conformance/io/values.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
+import { isQuotedExitCode } from './queries.ts';
 
 const ADDRESS_PARTS = ['url', 'host', 'port'];
 const DATABASE_PARTS = [...ADDRESS_PARTS, 'name', 'user', 'password'];
 
 const placeholdersOf = (service: string, parts: readonly string[]) => parts.map((part) => `${service}.${part}`);
 
-export function reportUnusedNames(spec: Spec, lookups: Lookups): void {
+export function reportUnusedNames(spec: Spec, lookups: NameLookupLog): void {
   const variables = [...Object.keys(spec.env ?? {}), ...(spec.passEnv ?? [])];
   /** These placeholders are known everywhere in the file. */
   const usual = [
@@ -53,7 +53,7 @@ export function reportUnusedNames(spec: Spec, lookups: Lookups): void {
   const check = (path: EffectsFilePath, template: unknown, known = usual) =>
     checkPlaceholders(lookups, path, template, known);
   for (const member of ['client', 'setup', 'recover', 'cwd'] as const)
-    check([member], memberAt(spec.written, [member]));
+    check([member], valueAtFieldPath(spec.written, [member]));
   check(['env'], spec.env);
   for (const { name, run, env, cwd } of spec.ownServices)
     for (const [field, value] of Object.entries({ run, env, cwd })) check(['services', name, field], value);
@@ -90,7 +90,7 @@ export function reportUnusedNames(spec: Spec, lookups: Lookups): void {
   }
   for (const [outcome, matchers] of Object.entries(spec.outcome ?? {}))
     for (const [index, matcher] of (matchers ?? []).entries())
-      if (isQuotedCode(matcher))
+      if (isQuotedExitCode(matcher))
         lookups.hint(
           ['outcome', outcome, index],
           `"${matcher}" is in quotes, so it is first looked for on stdout; write ${matcher} for the exit code`,
@@ -98,7 +98,12 @@ export function reportUnusedNames(spec: Spec, lookups: Lookups): void {
 }
 
 /** Braces are common in programs and queries, so only a name that is like a placeholder is taken for one. */
-function checkPlaceholders(lookups: Lookups, path: EffectsFilePath, template: unknown, known: readonly string[]): void {
+function checkPlaceholders(
+  lookups: NameLookupLog,
+  path: EffectsFilePath,
+  template: unknown,
+  known: readonly string[],
+): void {
   if (isObject(template))
     for (const [name, each] of Object.entries(template)) checkPlaceholders(lookups, [...path, name], each, known);
   if (typeof template !== 'string') return;
@@ -109,14 +114,14 @@ function checkPlaceholders(lookups: Lookups, path: EffectsFilePath, template: un
     const isMeant =
       name.endsWith('.url') ||
       known.some((each) => each.startsWith(name.replace(/\..*/, '.')) && name.includes('.')) ||
-      misspeltName(name, known) !== undefined ||
+      intendedNameIfTypo(name, known) !== undefined ||
       known.some((each) => isPartOf(each, name));
-    const text = `{${name}} is no placeholder, and is passed on as it is${nearestOf(name, known)}. If it is meant so, write { ${name} }`;
-    lookups.miss([...path, name], text, isMeant);
+    const text = `{${name}} is no placeholder, and is passed on as it is${nearestNameSuffix(name, known)}. If it is meant so, write { ${name} }`;
+    lookups.noteMissed([...path, name], text, isMeant);
   }
 }
 
-function checkFields(effect: EffectSpec, spec: Spec, lookups: Lookups): void {
+function checkFields(effect: EffectSpec, spec: Spec, lookups: NameLookupLog): void {
   const here = ['effects', effect.name];
   const isOwn = effect.at === undefined;
   const reportUnused = (path: EffectsFilePath, where: string) =>
@@ -132,9 +137,11 @@ function checkFields(effect: EffectSpec, spec: Spec, lookups: Lookups): void {
     if (isOwn && route.id !== undefined && !isCreating(route.verb))
       reportUnused([route.verb, 'id'], 'after the first request');
   }
-  const isCounted = spec.effects.some((own) => own.at === undefined && providersOf(own, spec).includes(effect));
+  const isCounted = spec.effects.some(
+    (own) => own.at === undefined && providerEffectsBehind(own, spec).includes(effect),
+  );
   if (!isOwn && spec.server !== undefined && spec.actions.length === 0 && !isCounted)
-    lookups.miss([...here, 'at'], `no effect has "${effect.name}" under "through", so it is not counted`, true);
+    lookups.noteMissed([...here, 'at'], `no effect has "${effect.name}" under "through", so it is not counted`, true);
 }
 
 const OF_PROVIDERS = ['same', 'answer', 'unique', ...Object.keys(PROVIDER_EFFECT)] as (keyof EffectSpec)[];

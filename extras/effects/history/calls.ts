@@ -12,16 +12,16 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 
 /** Whether the user's code made the call, and not the client or a provider. */
-export const isOwnCall = ({ to }: CallEvent): boolean => to !== PROGRAM;
+export const isCallByProgram = ({ to }: CallEvent): boolean => to !== PROGRAM;
 
 export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
 
 /** Whether the call is a burst of bytes in an unknown protocol, as at a port that the effects file lists under `allow`. */
-export const isPortCall = ({ exchange }: CallEvent): boolean => exchange !== undefined;
+export const isUnknownProtocolCall = ({ exchange }: CallEvent): boolean => exchange !== undefined;
 
 /** Whether the call goes to a store, a broker or another of the user's services, and not to a provider. Only messages to the last two have a `sort`. */
-export const isInternal = (call: CallEvent): boolean =>
-  call.isStatement === true || isPortCall(call) || call.sort !== undefined;
+export const isToStoreOrOwnService = (call: CallEvent): boolean =>
+  call.isStatement === true || isUnknownProtocolCall(call) || call.sort !== undefined;
 
 export const isToRedis = ({ access }: CallEvent): boolean => access?.isRedis === true;
 
@@ -36,15 +36,15 @@ export const orderCountIn = (events: readonly Event[]): number =>
   ).size;
 
 /** A provider has stored a 500 under an idempotency key. Every retry gets that error again, so no program can learn the outcome. */
-export const hasStoredError = (events: readonly Event[]): boolean =>
+export const hasErrorStoredUnderKey = (events: readonly Event[]): boolean =>
   callsIn(events).some(({ failure }) => failure === 'internal');
 
 /**
  * Returns the last call that the program made for a request, if that call found a lock taken that never expires (its `lock` is `lasts`). Calls with a `phase`
  * are background work or part of `recover`, and so belong to no request.
  */
-export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
-  const last = callsIn(events).findLast((call) => isOwnCall(call) && call.phase === undefined);
+export function lastCallIfBlockedByLock(events: readonly Event[]): CallEvent | undefined {
+  const last = callsIn(events).findLast((call) => isCallByProgram(call) && call.phase === undefined);
   return last?.lock === 'lasts' ? last : undefined;
 }
 

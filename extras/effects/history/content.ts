@@ -4,7 +4,7 @@
  */
 
 import type { Field } from '../../../conformance/harness/events/events.ts';
-import { isObject, isTooDeep, jsonIn, leavesOf } from '../../../conformance/io/values.ts';
+import { isObject, isTooDeep, leavesOf, parseUntrustedJson } from '../../../conformance/io/values.ts';
 
 const MAX_PARSED_BYTES = 65_536;
 const MAX_SHOWN_FIELDS = 6;
@@ -25,7 +25,7 @@ const COUNTER_OF_TRIES = /attempt|retr(?:y|ies)|tries/i;
 export function fieldsIn(text: string): readonly Field[] {
   if (text === '') return [];
   const start = text.slice(0, MAX_PARSED_BYTES);
-  const json = jsonIn(start);
+  const json = parseUntrustedJson(start);
   if (isObject(json) && !isTooDeep(json)) return leavesOf(json).map(([name, value]) => [name, String(value)]);
   return /^[\w.%[\]-]+=\S*$/.test(start) ? [...new URLSearchParams(start)] : [['', start]];
 }
@@ -49,7 +49,7 @@ export function shownValues(label: string, fields: readonly Field[]): string {
 }
 
 /** Returns a fingerprint that is equal for two tries of one message. */
-export function meaningOf(fields: readonly Field[] = []): string {
+export function contentFingerprintOf(fields: readonly Field[] = []): string {
   const stableFields = fields.filter(([name]) => !COUNTER_OF_TRIES.test(name));
   return JSON.stringify(stableFields.map(([name, value]) => `${name}=${withoutIdsAndTimes(value)}`).sort());
 }

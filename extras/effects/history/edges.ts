@@ -6,8 +6,8 @@
 import * as z from 'zod';
 import { isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
-import { isOwnCall } from './calls.ts';
-import { meaningOf } from './content.ts';
+import { isCallByProgram } from './calls.ts';
+import { contentFingerprintOf } from './content.ts';
 import type { CallOrigin } from './origins.ts';
 import { edgeAt } from './points.ts';
 import { hasFoundNothing, hasWritten, quotedWithStates, shareTable } from './statements.ts';
@@ -27,10 +27,10 @@ export function originsByInstance(events: readonly Event[]): ReadonlyMap<CallEve
   const byName = new Map<string, CallOrigin>();
   const origins = new Map<CallEvent, CallOrigin>();
   for (const call of callsIn(events)) {
-    const name = isOwnCall(call) ? call.from : (call.receiver ?? PROGRAM);
+    const name = isCallByProgram(call) ? call.from : (call.receiver ?? PROGRAM);
     const origin = byName.get(name) ?? { name, calls: [] };
     byName.set(name, origin);
-    if (isOwnCall(call)) origin.calls.push(call);
+    if (isCallByProgram(call)) origin.calls.push(call);
     origins.set(call, origin);
   }
   return origins;
@@ -50,7 +50,7 @@ export function isLastingWrite(call: CallEvent, events: readonly Event[]): boole
 
 /** Whether two calls are tries of one message. The route is not enough to tell, since a step and its compensation may share one. */
 export const areTriesOfOneMessage = (one: CallEvent, other: CallEvent): boolean =>
-  one.place === other.place && meaningOf(one.fields) === meaningOf(other.fields);
+  one.place === other.place && contentFingerprintOf(one.fields) === contentFingerprintOf(other.fields);
 
 /**
  * Returns the writes that a query to the service or store `place` can show: its own, and those to a table that it uses. A gateway has no such

@@ -10,13 +10,14 @@ import * as z from 'zod';
  * the job that it cancels is `pending`, or while that action is `running`, in which case the cancel can only be sent as a rival.
  */
 const gapSchema = z.union([z.int().min(0), z.enum(['last', 'pending', 'running'])]);
-export type Gap = z.infer<typeof gapSchema>;
+export type ClientWait = z.infer<typeof gapSchema>;
 
 /** Maps the name of an action or a resource to the gap before its requests. Every other gap is 0. */
-export const gapsSchema = z.record(z.string(), gapSchema);
-export type Gaps = Readonly<z.infer<typeof gapsSchema>>;
+export const clientWaitsSchema = z.record(z.string(), gapSchema);
+export type ClientWaits = Readonly<z.infer<typeof clientWaitsSchema>>;
 
 /** Whether the next step is sent before the work of the previous one has ended. */
-export const isBeforeEnd = (gap: Gap) => gap === 'pending' || gap === 'running';
+export const isSentDuringPreviousWork = (gap: ClientWait) => gap === 'pending' || gap === 'running';
 
-export const gapBefore = (name: string, gaps: Gaps): Gap => (Object.hasOwn(gaps, name) ? (gaps[name] ?? 0) : 0);
+export const clientWaitBefore = (name: string, gaps: ClientWaits): ClientWait =>
+  Object.hasOwn(gaps, name) ? (gaps[name] ?? 0) : 0;

@@ -5,7 +5,7 @@
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { firstJobCallIn } from './jobs.ts';
-import { countedEffectsOf, writersOf } from './writers.ts';
+import { callsThatMadeEffect, checkedEffectsOf } from './writers.ts';
 
 export interface JobTimes {
   /** The time from a request, or from the end of a script, to the first call of the job that it queued. */
@@ -22,7 +22,7 @@ const msBetween = (first: Event, second: Event): number => Math.max(0, (second.c
 /** Returns the longest times of all jobs in these events. `isPoll` says whether the program repeats a call even while it is idle. */
 export function jobTimesIn(events: readonly Event[], spec: Spec, isPoll: (call: CallEvent) => boolean): JobTimes {
   /** For each effect that the checker counts, these are the calls and statements that made it. */
-  const writersByEffect = countedEffectsOf(spec).map((effect) => writersOf(effect, events, isPoll));
+  const writersByEffect = checkedEffectsOf(spec).map((effect) => callsThatMadeEffect(effect, events, isPoll));
   const triggers = events.filter(mayQueueJob);
   let [pickupMs, workMs] = [0, 0];
   for (const [index, trigger] of triggers.entries()) {

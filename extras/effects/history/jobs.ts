@@ -6,8 +6,8 @@
  * is one incarnation of a worker, from its launch to its next restart.
  */
 import { type CallEvent, callsIn, type Event, isCrash } from '../../../conformance/harness/events/events.ts';
-import { isOwnCall, isRestart, isToRedis } from './calls.ts';
-import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
+import { isCallByProgram, isRestart, isToRedis } from './calls.ts';
+import { hasFoundNothing, hasWritten, onlyManagesConnection, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
 /** The commands of Redis that take an item out of a list, a sorted set or a stream, and put it nowhere else. */
@@ -21,7 +21,7 @@ export const removesItem = ({ label }: Pick<CallEvent, 'label'>): boolean =>
 
 /** Whether the worker makes this call only when it has a job. */
 export const isJobCall = (call: CallEvent): boolean =>
-  call.isOfWorker === true && call.isRoutine !== true && !isBookkeeping(call);
+  call.isOfWorker === true && call.isRoutine !== true && !onlyManagesConnection(call);
 
 /**
  * Whether a call that is no statement shows real work: it makes or reads an effect (`verb`), got a fault, has the order's id in its bytes
@@ -51,7 +51,7 @@ export interface Delivery {
 }
 
 const hasFoundItem = (call: CallEvent): boolean =>
-  call.isStatement === true && !isBookkeeping(call) && !hasFoundNothing(call);
+  call.isStatement === true && !onlyManagesConnection(call) && !hasFoundNothing(call);
 
 /** The queue is known only by the tables and keys that the rest of the program has written. */
 interface Queue {
@@ -61,7 +61,7 @@ interface Queue {
 
 function queueIn(events: readonly Event[]): Queue {
   const producerWrites = callsIn(events).filter(
-    (call) => isOwnCall(call) && !call.isOfWorker && hasWritten(call, events),
+    (call) => isCallByProgram(call) && !call.isOfWorker && hasWritten(call, events),
   );
   const isQueueSeen = producerWrites.some(({ access }) => access !== undefined && access.tables.length > 0);
   const touchesQueue = (call: CallEvent) => producerWrites.some((write) => shareTable(write, call));

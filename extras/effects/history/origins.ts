@@ -17,11 +17,11 @@ import {
   NO_REPLY,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
-import { isOwnCall, isWebhook } from './calls.ts';
+import { isCallByProgram, isWebhook } from './calls.ts';
 import type { HarnessSpan } from './history.ts';
-import { endOf, isClockStep, jobIn, sentAt, timeOf } from './time.ts';
+import { endOf, isClockStep, jobStartedBy, sentAt, timeOf } from './time.ts';
 
-export const BACKGROUND = 'background';
+export const BACKGROUND_ORIGIN = 'background';
 export const GIVEN = 'given';
 export const RECOVER = 'recover';
 
@@ -37,24 +37,28 @@ export interface CallOrigin {
 /** The origin of one request or webhook, which can make calls until `closesAt`. */
 type Handler = CallOrigin & { readonly request: CallEvent; readonly closesAt: number };
 
-export const isOutsideRequests = ({ name, isWorker }: CallOrigin): boolean => isWorker === true || name === BACKGROUND;
+export const isOutsideRequests = ({ name, isWorker }: CallOrigin): boolean =>
+  isWorker === true || name === BACKGROUND_ORIGIN;
 
 /** Whether the call was sent while the harness ran a step or a command of this kind. */
-export const isDuring = (kind: HarnessSpan['kind'], asides: readonly HarnessSpan[], call: CallEvent): boolean =>
-  asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
+export const isDuringHarnessSpan = (
+  kind: HarnessSpan['kind'],
+  asides: readonly HarnessSpan[],
+  call: CallEvent,
+): boolean => asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
 
 /** A name for the call that is the same in every run. */
-export const kindOfCall = ({ effect, verb, label }: CallEvent): string =>
+export const stableNameOfCall = ({ effect, verb, label }: CallEvent): string =>
   effect === null ? label : `${effect}.${verb}`;
 
 /** Returns when the handler of a request was over. One that has not responded may go on until its process ends. */
-export function closeOf(request: CallEvent, events: readonly Event[]): number {
+export function endOfHandler(request: CallEvent, events: readonly Event[]): number {
   if (request.reply !== NO_REPLY) return endOf(request);
   return events.find((event) => isCrash(event) && timeOf(event) > timeOf(request))?.at ?? Number.MAX_VALUE;
 }
 
 export const openRequests = (events: readonly Event[], at: number): readonly CallEvent[] =>
-  callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < closeOf(call, events));
+  callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < endOfHandler(call, events));
 
 /**
  * Returns the origin of each request and each call. `backgroundKinds` has the calls, by `stableNameOfCall`, that the run without faults made while no
@@ -82,13 +86,19 @@ function titleOf(request: CallEvent): string {
 function handlersIn(events: readonly Event[]): readonly Handler[] {
   const calls = callsIn(events);
   const requests = calls.filter(({ to }) => to === PROGRAM);
-  const takenNames = new Set([CLIENT, BACKGROUND, GIVEN, RECOVER, ...calls.flatMap(({ from, to }) => [from, to])]);
+  const takenNames = new Set([
+    CLIENT,
+    BACKGROUND_ORIGIN,
+    GIVEN,
+    RECOVER,
+    ...calls.flatMap(({ from, to }) => [from, to]),
+  ]);
   return requests.map((request) => {
     const title = titleOf(request);
     const withSameTitle = requests.filter((other) => titleOf(other) === title);
     const needsNumber = withSameTitle.length > 1 || takenNames.has(title);
     const name = needsNumber ? `${title}#${withSameTitle.indexOf(request) + 1}` : title;
-    return { ...newOrigin(name), request, closesAt: closeOf(request, events) };
+    return { ...newOrigin(name), request, closesAt: endOfHandler(request, events) };
   });
 }
 
@@ -108,7 +118,7 @@ function mayBeRetryOf(origin: CallOrigin, call: CallEvent): boolean {
 /** Assigns the calls in the order in which they were sent, since what an origin can have sent depends on its earlier calls. */
 class Attribution {
   private readonly program = newOrigin(PROGRAM);
-  private readonly background = newOrigin(BACKGROUND);
+  private readonly background = newOrigin(BACKGROUND_ORIGIN);
   private readonly recover = newOrigin(RECOVER);
   private readonly given = newOrigin(GIVEN);
   private readonly handlers: readonly Handler[];
@@ -127,14 +137,17 @@ class Attribution {
     this.asides = asides;
     this.handlers = handlersIn(events);
     this.notes = events.filter((event) => event.type === 'note' && event.party !== CLIENT);
-    const jobNames = this.notes.flatMap((note) => jobIn(note) ?? []);
+    const jobNames = this.notes.flatMap((note) => jobStartedBy(note) ?? []);
     this.scheduledJobs = new Map(jobNames.map((name) => [name, newOrigin(`job ${name}`)]));
     this.calls = callsIn(events)
-      .filter(isOwnCall)
+      .filter(isCallByProgram)
       .toSorted((a, b) => sentAt(a) - sentAt(b));
     const isInBackground = (call: CallEvent) =>
       !isOfConsumer(call) && call.phase !== 'recover' && this.handlers.length > 0 && this.openAt(call).length === 0;
-    this.backgroundKinds = new Set([...knownBackgroundKinds, ...this.calls.filter(isInBackground).map(kindOfCall)]);
+    this.backgroundKinds = new Set([
+      ...knownBackgroundKinds,
+      ...this.calls.filter(isInBackground).map(stableNameOfCall),
+    ]);
   }
 
   assignAll(): ReadonlyMap<CallEvent, CallOrigin> {
@@ -171,19 +184,19 @@ class Attribution {
   private openAt(call: CallEvent): readonly CallOrigin[] {
     const sent = sentAt(call);
     const open = this.handlers.filter(({ request, closesAt }) => timeOf(request) < sent && sent < closesAt);
-    return isDuring(GIVEN, this.asides, call) ? [...open, this.given] : open;
+    return isDuringHarnessSpan(GIVEN, this.asides, call) ? [...open, this.given] : open;
   }
 
   /** The one origin that can have sent the call at its time, or the origin `program` if there are several. */
   private originByTime(call: CallEvent): CallOrigin {
     const isNotWaiting = (origin: CallOrigin) => callAwaitedBy(origin, call) === undefined;
-    const mayBeBackground = this.backgroundKinds.has(kindOfCall(call)) && isNotWaiting(this.background);
+    const mayBeBackground = this.backgroundKinds.has(stableNameOfCall(call)) && isNotWaiting(this.background);
     const isOfScript = this.handlers.length === 0 && call.phase === undefined;
     const open = isOfScript ? [this.program] : this.openAt(call);
     if (open.length === 0 && call.phase === 'recover') return mayBeBackground ? this.program : this.recover;
 
     const lastNote = this.notes.findLast((note) => timeOf(note) < sentAt(call));
-    const jobJustBegun = this.scheduledJobs.get(jobIn(lastNote) ?? '');
+    const jobJustBegun = this.scheduledJobs.get(jobStartedBy(lastNote) ?? '');
     const canRequestAct = open.some((origin) => !this.isPausedWhileTimePasses(origin, call));
     if (!canRequestAct) return jobJustBegun ?? this.background;
 

@@ -4,10 +4,10 @@
  * by its size.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
-import { exchangeAt, parsePoint } from './points.ts';
+import { parsePoint, portExchangeAt } from './points.ts';
 
 /** Whether the schedule names a message at this port by its size. */
-export function namesBySize(schedule: FaultSchedule, port: number): boolean {
-  const exchanges = schedule.map(({ at }) => exchangeAt(parsePoint(at).place));
+export function scheduleNamesMessageBySize(schedule: FaultSchedule, port: number): boolean {
+  const exchanges = schedule.map(({ at }) => portExchangeAt(parsePoint(at).place));
   return exchanges.some((each) => each?.port === port && each.kind === 'size');
 }

@@ -26,13 +26,13 @@ const COMMAND_ON_EDGE = /^[\w-]+>[\w-]+ (?![A-Z]+ [/*])([A-Z].*)$/s;
 const EXCHANGE = /^(?:[\w-]+>[\w-]+ )?port\((\d+), (?:(order|shared|push|sequel)|\d+ bytes)\)$/;
 
 /** The id without its number, which is the same for all tries of one call: `charge.do#2` becomes `charge.do`. */
-export const callOfPoint = (id: string): string => id.replace(/#\d+$/, '');
+export const pointIdWithoutNumber = (id: string): string => id.replace(/#\d+$/, '');
 
-export const numberOfPoint = (id: string): number => Number(id.slice(callOfPoint(id).length + 1));
+export const numberOfPoint = (id: string): number => Number(id.slice(pointIdWithoutNumber(id).length + 1));
 
 /** Parses an id, with or without its number. */
 export function parsePoint(id: string): FaultPoint {
-  const call = callOfPoint(id);
+  const call = pointIdWithoutNumber(id);
   const [scopePrefix = '', scope = ''] = SCOPE.exec(call) ?? [];
   const [companionSuffix = '', companion] = COMPANION.exec(call) ?? [];
   return { scope, place: call.slice(scopePrefix.length, call.length - companionSuffix.length), companion };
@@ -41,13 +41,13 @@ export function parsePoint(id: string): FaultPoint {
 /** Only the scope of a resource has a dot, before its verb. */
 export const isOfResource = (id: string): boolean => parsePoint(id).scope.includes('.');
 
-export const inScope = (scope: string, place: string): string => (scope === '' ? place : `${scope}/${place}`);
+export const pointNameInScope = (scope: string, place: string): string => (scope === '' ? place : `${scope}/${place}`);
 
-export const withCompanion = (place: string, companion: string): string => `${place} and ${companion}`;
+export const placeWithCompanion = (place: string, companion: string): string => `${place} and ${companion}`;
 
 export const placeOfStatement = (protocol: 'sql' | 'redis', label: string): string => `${protocol}(${label})`;
 
-export const onEdge = (from: string, to: string, place: string): string => `${from}>${to} ${place}`;
+export const placeOnEdge = (from: string, to: string, place: string): string => `${from}>${to} ${place}`;
 
 /** The two services between which a place lies, as `orders>wallet`. Undefined at a provider, and at the client. */
 export const edgeAt = (place: string): string | undefined => EDGE.exec(place)?.[0].trimEnd();
@@ -78,7 +78,7 @@ export const placeOfExchange = (port: number, kind: ExchangeKind, size: number):
   `port(${port}, ${kind === 'size' ? `${size} bytes` : kind})`;
 
 /** Returns the port and the kind of the exchange that the place names, or undefined if it names none. */
-export function exchangeAt(place: string): { readonly port: number; readonly kind: ExchangeKind } | undefined {
+export function portExchangeAt(place: string): { readonly port: number; readonly kind: ExchangeKind } | undefined {
   const [, port, kind = 'size'] = EXCHANGE.exec(place) ?? [];
   return port === undefined ? undefined : { port: Number(port), kind: kind as ExchangeKind };
 }
@@ -88,11 +88,11 @@ export const placeOfTransaction = (end: 'write' | 'unlock', database: string, is
   `sqlite(${end === 'write' ? 'write to' : 'unlock of'} ${database}${isOfWorker ? ' by the worker' : ''})`;
 
 /** Whether this id or place is at a transaction of SQLite. */
-export const isAtTransaction = (id: string): boolean => parsePoint(id).place.startsWith('sqlite(');
+export const isAtSqliteTransaction = (id: string): boolean => parsePoint(id).place.startsWith('sqlite(');
 
 /** Whether the place is at a database, at Redis, or at a port under `allow`. */
 export const isAtStore = (place: string): boolean =>
-  statementAt(place) !== undefined || exchangeAt(place) !== undefined || isAtTransaction(place);
+  statementAt(place) !== undefined || portExchangeAt(place) !== undefined || isAtSqliteTransaction(place);
 
 /** The place of a call to a provider is its effect with its verb. */
 export const isProviderWrite = (place: string): boolean => /^[\w-]+\.(do|prepare|commit|abort|undo)$/.test(place);

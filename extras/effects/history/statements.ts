@@ -58,7 +58,7 @@ export function shareTable(a: CallEvent, b: CallEvent): boolean {
 }
 
 /** Whether the statement only manages the connection or the transaction (the kind `upkeep`), as `BEGIN` and `SET` do. A rollback does not count. */
-export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
+export const onlyManagesConnection = ({ access, label }: CallEvent): boolean =>
   access?.kind === 'upkeep' && !/^rollback/i.test(label);
 
 /** Whether the statement commits or rolls back a branch (one database's part) of a distributed transaction. */
@@ -90,7 +90,7 @@ export const quotedWithStates = ({ label, states }: CallEvent): string =>
   states === undefined ? `"${label}"` : `"${label}" with ${states}`;
 
 /** Whether another statement of the run differs from this one only in its states, so that a report must show them. */
-export const hasLookalike = (call: CallEvent, events: readonly Event[]): boolean =>
+export const differsOnlyInStateFromAnother = (call: CallEvent, events: readonly Event[]): boolean =>
   call.states !== undefined &&
   callsIn(events).some(({ label, states }) => label === call.label && states !== call.states);
 

@@ -21,7 +21,7 @@ const valuesOf = (terms: readonly TermReading[] = []): readonly string[] => term
 
 export const sumOf = (terms: readonly TermReading[]): string => totalOf(valuesOf(terms));
 
-export const isComplete = ({ terms = [] }: InvariantReading): boolean =>
+export const hasAllTermValues = ({ terms = [] }: InvariantReading): boolean =>
   terms.every(({ value }) => value !== undefined);
 
 export function isBalanced(first: InvariantReading, last: InvariantReading): boolean {
@@ -32,7 +32,7 @@ export function isBalanced(first: InvariantReading, last: InvariantReading): boo
 }
 
 /** Returns each term with its first and its last value. The two readings have the same terms in the same order. */
-export const movesOf = (first: InvariantReading, last: InvariantReading) =>
+export const termChangesOf = (first: InvariantReading, last: InvariantReading) =>
   (last.terms ?? []).map(({ text, at, value: to = '0' }, index) => ({
     text,
     at,

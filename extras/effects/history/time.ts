@@ -3,7 +3,7 @@
  * through (`timeOf`), it is carried out (`doneAt`), and its response comes (`endOf`). These serve only to order events.
  * The time that the program sees under `clock` is another matter: it advances in steps, each of which is a note in the history.
  */
-import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
+import { durationAsText } from '../../../conformance/harness/effects-file/lengths.ts';
 import { type CallEvent, CLOCK, type Event, type NoteEvent } from '../../../conformance/harness/events/events.ts';
 
 /** An event without a time comes after all others. */
@@ -15,7 +15,7 @@ export const endOf = (call: CallEvent): number => call.endedAt ?? timeOf(call);
 export const isClockStep = (event: Event): boolean => event.type === 'note' && event.passedMs !== undefined;
 
 /** How much time the event lets pass; 0 unless it is a step of the clock. */
-export const passedIn = (event: Event | undefined): number => (event?.type === 'note' ? (event.passedMs ?? 0) : 0);
+export const msPassedIn = (event: Event | undefined): number => (event?.type === 'note' ? (event.passedMs ?? 0) : 0);
 
 /** The fault `time-passes` delays something here. The time that passes at the end of every run is no such delay. */
 export const isDelay = (event: Event): boolean => event.type === 'note' && event.delayMs !== undefined;
@@ -25,11 +25,12 @@ export const isDuringDelay = (call: CallEvent, events: readonly Event[]): boolea
   events.some((each) => each.type === 'note' && timeOf(each) < timeOf(call) && timeOf(call) < (each.endedAt ?? 0));
 
 /** The name of the job that begins with this event. */
-export const jobIn = (event: Event | undefined): string | undefined => (event?.type === 'note' ? event.job : undefined);
+export const jobStartedBy = (event: Event | undefined): string | undefined =>
+  event?.type === 'note' ? event.job : undefined;
 
 /** Returns a text such as "1 minute passes" or "2 minutes pass". */
 export function passingText(ms: number): string {
-  const length = lengthText(ms);
+  const length = durationAsText(ms);
   return `${length} ${Number.parseFloat(length) === 1 ? 'passes' : 'pass'}`;
 }
 
@@ -39,6 +40,6 @@ export const clockStep = (passedMs: number): NoteEvent => ({
   kind: 'other',
   party: CLOCK,
   text: passingText(passedMs),
-  retold: `${lengthText(passedMs)} passed`,
+  retold: `${durationAsText(passedMs)} passed`,
   passedMs,
 });

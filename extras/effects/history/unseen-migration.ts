@@ -3,7 +3,7 @@
  * `unseen.ts` adds them to the current lines, so that an old result can still be printed. The keys are stored codes, and `{name}` stands for a
  * stored fact.
  */
-export const OF_STORED_RUNS = {
+export const LINES_OF_OLD_RESULTS = {
   'inner-port':
     'faults at calls between the processes of the program: one listens on {port}, which the file does not name. Version 3 of the file describes each as a service',
   'early-sequel':

@@ -4,7 +4,7 @@
  * released. A report has the lines in the order of this file.
  */
 import * as z from 'zod';
-import { OF_STORED_RUNS } from './unseen-migration.ts';
+import { LINES_OF_OLD_RESULTS } from './unseen-migration.ts';
 
 /** These lines name something that a search found in this program or its effects file, and has not tested. */
 const SPECIFIC = {
@@ -99,25 +99,25 @@ const GENERAL = {
   other: '{text}',
 } as const;
 
-export const TEXTS = { ...SPECIFIC, ...OF_STORED_RUNS, ...GENERAL };
-export type UnseenCode = keyof typeof TEXTS;
-export const CODES = Object.keys(TEXTS) as UnseenCode[];
+export const NOT_SEEN_TEXTS = { ...SPECIFIC, ...LINES_OF_OLD_RESULTS, ...GENERAL };
+export type UnseenCode = keyof typeof NOT_SEEN_TEXTS;
+export const NOT_SEEN_CODES = Object.keys(NOT_SEEN_TEXTS) as UnseenCode[];
 
-export const unseenSchema = z.object({ code: z.enum(CODES), facts: z.record(z.string(), z.string()) });
-export type Unseen = z.infer<typeof unseenSchema>;
+export const unseenSchema = z.object({ code: z.enum(NOT_SEEN_CODES), facts: z.record(z.string(), z.string()) });
+export type NotSeenLine = z.infer<typeof unseenSchema>;
 
-export const unseen = (code: UnseenCode, facts: Readonly<Record<string, string | number>> = {}): Unseen => ({
+export const notSeenLine = (code: UnseenCode, facts: Readonly<Record<string, string | number>> = {}): NotSeenLine => ({
   code,
   facts: Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, String(fact)])),
 });
 
-export const isGeneral = ({ code }: Unseen): boolean => Object.hasOwn(GENERAL, code);
+export const isLimitOfMethod = ({ code }: NotSeenLine): boolean => Object.hasOwn(GENERAL, code);
 
-export const unseenText = ({ code, facts }: Unseen): string =>
-  TEXTS[code].replace(/\{(\w+)\}/g, (whole, name: string) => facts[name] ?? whole);
+export const unseenText = ({ code, facts }: NotSeenLine): string =>
+  NOT_SEEN_TEXTS[code].replace(/\{(\w+)\}/g, (whole, name: string) => facts[name] ?? whole);
 
 /** Sorts the lines as a report has them, and drops duplicates. */
-export const inOrderOfReport = (lines: readonly Unseen[]): readonly Unseen[] =>
+export const inOrderOfReport = (lines: readonly NotSeenLine[]): readonly NotSeenLine[] =>
   [...new Map(lines.map((line) => [unseenText(line), line])).values()].toSorted(
-    (a, b) => CODES.indexOf(a.code) - CODES.indexOf(b.code),
+    (a, b) => NOT_SEEN_CODES.indexOf(a.code) - NOT_SEEN_CODES.indexOf(b.code),
   );

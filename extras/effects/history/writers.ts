@@ -14,7 +14,7 @@ export const touchesOneOf = (tables: ReadonlySet<string>, { access }: CallEvent)
   access?.tables.some((table) => tables.has(table.replace(/:.*/, ''))) === true;
 
 /** The effects whose state is counted: at a provider, in a book, or by a `list`. */
-export const countedEffectsOf = ({ effects, books }: Spec): readonly EffectSpec[] =>
+export const checkedEffectsOf = ({ effects, books }: Spec): readonly EffectSpec[] =>
   [...effects, ...books].filter((effect) => effect.at !== undefined || routeOf(effect, 'list') !== undefined);
 
 /** A query of several statements, such as `BEGIN; UPDATE …; COMMIT`. Its response does not say whether it found a row. */
@@ -25,7 +25,7 @@ const writesAndCommits = (call: CallEvent): boolean =>
  * Returns the writers of an effect. An effect with `at` is made at that provider. Any other is kept in the program's own records, which the route
  * `list` reads. `isPoll` says whether the program repeats a statement even while it is idle.
  */
-export function writersOf(
+export function callsThatMadeEffect(
   effect: EffectSpec,
   events: readonly Event[],
   isPoll: (statement: CallEvent) => boolean,

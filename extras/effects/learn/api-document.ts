@@ -4,18 +4,18 @@
  * tests the word that says what an operation does.
  */
 
-import { filledText, isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { isObject, leavesOf, textWithPlaceholdersFilled, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 import { oneForEachAction } from './body-actions.ts';
 import { AMOUNT } from './leaves.ts';
-import { type ApiOperation, has, type Node, shapeOf } from './operations.ts';
+import { type ApiOperation, hasActionWord, type OpenApiNode, withoutParameterNames } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';
 import { HOLDS, LOGS_IN } from './words.ts';
 
 /** Returns the path of the operation's server, such as `/api/v1`. The servers of an operation replace those of its path, and those the document's. */
-function baseOf(document: Node, ...inner: readonly Node[]): string {
+function baseOf(document: OpenApiNode, ...inner: readonly OpenApiNode[]): string {
   const [server] = [...inner, document].flatMap(({ servers }) => listOf(servers));
-  const url = String(document.basePath ?? pointedAt(server, '/url') ?? '');
-  const whole = filledText(url, (name) => pointedAt(server, `/variables/${name}/default`));
+  const url = String(document.basePath ?? valueAtJsonPointer(server, '/url') ?? '');
+  const whole = textWithPlaceholdersFilled(url, (name) => valueAtJsonPointer(server, `/variables/${name}/default`));
   return /^(?:[^/]*\/\/[^/]*)?(\/[^{?]*?)\/?$/.exec(whole)?.[1]?.replace(/^\/$|^\/\/.*/, '') ?? '';
 }
 
@@ -24,15 +24,17 @@ export class ApiDocument {
   private readonly schemas: Schemas;
   private readonly responseFields = new Map<ApiOperation, ReturnType<typeof leavesOf>>();
 
-  constructor(document: Node, schemas: Schemas) {
+  constructor(document: OpenApiNode, schemas: Schemas) {
     this.schemas = schemas;
-    this.operations = Object.entries(this.schemas.node(document.paths)).flatMap(([path, written]) => {
-      const item = path.startsWith('/') ? this.schemas.node(written) : {};
+    this.operations = Object.entries(this.schemas.dereferenced(document.paths)).flatMap(([path, written]) => {
+      const item = path.startsWith('/') ? this.schemas.dereferenced(written) : {};
       return ['post', 'put', 'patch', 'delete', 'get']
         .filter((method) => isObject(item[method]))
         .flatMap((method) => {
-          const node = this.schemas.node(item[method]);
-          const all = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.schemas.node(each));
+          const node = this.schemas.dereferenced(item[method]);
+          const all = [item, node]
+            .flatMap((each) => listOf(each.parameters))
+            .map((each) => this.schemas.dereferenced(each));
           const parameters = [...new Map(all.map((each) => [`${each.in} ${each.name}`, each])).values()];
           const operation = {
             method: method.toUpperCase(),
@@ -48,7 +50,7 @@ export class ApiDocument {
 
   /** Whether the operation is a login. Its name is not enough: `/auth` may also authorize a card, and `/sessions` begin a checkout. */
   logsIn(operation: ApiOperation): boolean {
-    if (!has(LOGS_IN)(operation)) return false;
+    if (!hasActionWord(LOGS_IN)(operation)) return false;
     const fields = this.fieldsOf(operation)
       .map(([name]) => name)
       .join();
@@ -56,8 +58,8 @@ export class ApiDocument {
   }
 
   /** Whether the operation is the `/authorize` of OAuth, which is named like a hold, and holds nothing. */
-  grantsAccess(operation: ApiOperation): boolean {
-    if (!has(HOLDS)(operation)) return false;
+  isOAuthAuthorize(operation: ApiOperation): boolean {
+    if (!hasActionWord(HOLDS)(operation)) return false;
     const names = [operation.path, ...this.fieldsOf(operation).map(([name]) => name)].join();
     return /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
   }
@@ -72,8 +74,10 @@ export class ApiDocument {
   }
 
   // Finds an operation. The names of the parameters in the path do not matter.
-  at(method: string, path: string): ApiOperation | undefined {
-    return this.operations.find((each) => each.method === method && shapeOf(each.path) === shapeOf(path));
+  operationAt(method: string, path: string): ApiOperation | undefined {
+    return this.operations.find(
+      (each) => each.method === method && withoutParameterNames(each.path) === withoutParameterNames(path),
+    );
   }
 
   responseFieldsOf(operation: ApiOperation): ReturnType<typeof leavesOf> {
@@ -82,13 +86,13 @@ export class ApiDocument {
     return fields;
   }
 
-  bodyOf({ node, parameters }: ApiOperation): readonly [type: string, media: Node | undefined] {
+  bodyOf({ node, parameters }: ApiOperation): readonly [type: string, media: OpenApiNode | undefined] {
     return this.schemas.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
   }
 
   // Returns the status code and an example of the operation's successful response.
   successOf(operation: ApiOperation): readonly [code: string, sample: unknown] {
-    const responses = this.schemas.node(operation.node.responses);
+    const responses = this.schemas.dereferenced(operation.node.responses);
     const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
     const [, media] = this.schemas.mediaOf(responses[code]);
     return [code, this.schemas.sample(media?.schema, '', false) ?? this.schemas.sample(media, '', false)];

@@ -3,14 +3,14 @@
  * `api-document.ts` calls it. Each resulting operation has a `ActionInBody`: the field and the value that ask for its action, which come from an `enum` or
  * `const` of the schema.
  */
-import type { ApiOperation, Choice, Node } from './operations.ts';
+import type { ActionInBody, ApiOperation, OpenApiNode } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';
 import { type Endpoint, isActionInBody, lastWord, MAKES, makesResource, NAMES_STATE } from './words.ts';
 
 /** `media` describes the body. An operation without such actions is returned as it is. */
 export function oneForEachAction(
   operation: ApiOperation,
-  media: Node | undefined,
+  media: OpenApiNode | undefined,
   schemas: Schemas,
 ): readonly ApiOperation[] {
   const { method, path } = operation;
@@ -24,7 +24,7 @@ export function oneForEachAction(
 }
 
 /** Returns at most one choice: the action that makes what the others commit or undo, such as `sale` beside `refund`. */
-function makerAmong(choices: readonly Choice[], { last }: Endpoint): readonly Choice[] {
+function makerAmong(choices: readonly ActionInBody[], { last }: Endpoint): readonly ActionInBody[] {
   const verbs = choices.filter(({ field }) => !NAMES_STATE.test(field));
   const byValue = verbs.filter(({ value }) => MAKES.test(value));
   const byPath = makesResource(last) ? verbs.map((choice) => ({ ...choice, word: last })) : [];
@@ -32,17 +32,17 @@ function makerAmong(choices: readonly Choice[], { last }: Endpoint): readonly Ch
 }
 
 /** Returns each value that the document lists for a field which a client may send. */
-function choicesIn(media: Node, schemas: Schemas): readonly Choice[] {
-  const listedIn = (schema: Node, body: Node) =>
-    [schema, ...listOf(schema.allOf).map((each) => schemas.node(each))]
-      .flatMap(({ properties }) => Object.entries(schemas.node(properties)))
+function choicesIn(media: OpenApiNode, schemas: Schemas): readonly ActionInBody[] {
+  const listedIn = (schema: OpenApiNode, body: OpenApiNode) =>
+    [schema, ...listOf(schema.allOf).map((each) => schemas.dereferenced(each))]
+      .flatMap(({ properties }) => Object.entries(schemas.dereferenced(properties)))
       .flatMap(([field, written]) => {
-        const { enum: words, const: only, readOnly } = schemas.node(written);
+        const { enum: words, const: only, readOnly } = schemas.dereferenced(written);
         const values = readOnly === true ? [] : [...new Set([...listOf(words), only])];
         return values.flatMap((value) => (typeof value === 'string' ? { field, value, word: value, body } : []));
       });
-  const schema = schemas.node(media.schema);
-  const alternatives = listOf(schema.oneOf ?? schema.anyOf).map((each) => schemas.node(each));
+  const schema = schemas.dereferenced(media.schema);
+  const alternatives = listOf(schema.oneOf ?? schema.anyOf).map((each) => schemas.dereferenced(each));
   if (alternatives.length === 0) return listedIn(schema, media);
   const shared = { properties: schema.properties ?? {}, required: schema.required, allOf: schema.allOf };
   return alternatives.flatMap((each) => listedIn(each, { allOf: [shared, each] }));

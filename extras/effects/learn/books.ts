@@ -5,10 +5,10 @@
  */
 
 import type { WrittenList } from '../../../conformance/harness/effects-file/schema.ts';
-import { isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { isObject, leavesOf, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 import type { Claims, FlowRequest } from './flow.ts';
 import type { Template } from './templates.ts';
-import { STANDS } from './words.ts';
+import { APPLIED_STATE_WORDS } from './words.ts';
 
 /** The response to a read, after the actions in `done`. */
 export interface ReadSample {
@@ -20,7 +20,7 @@ export interface ReadSample {
 
 const STATE = /(state|status|paid)$/i;
 
-const itemsAt = (json: unknown, each: string): readonly unknown[] => [pointedAt(json, each) ?? []].flat();
+const itemsAt = (json: unknown, each: string): readonly unknown[] => [valueAtJsonPointer(json, each) ?? []].flat();
 
 const listsIn = (json: unknown, at = ''): readonly string[] =>
   Array.isArray(json)
@@ -38,11 +38,11 @@ function bookIn(applied: readonly unknown[], others: readonly unknown[]): Writte
     if (items.length !== applied.length) continue;
     for (const state of states) {
       const wordsIn = (all: readonly unknown[]) =>
-        [...new Set(all.map((item) => pointedAt(item, state)))].filter((word): word is string =>
+        [...new Set(all.map((item) => valueAtJsonPointer(item, state)))].filter((word): word is string =>
           /^[A-Za-z_ -]{1,30}$/.test(String(word ?? '')),
         );
       const [stands, gone] = [wordsIn(items), wordsIn(others.flatMap((json) => itemsAt(json, each)))];
-      const isShown = others.length > 0 || stands.some((word) => STANDS.test(word));
+      const isShown = others.length > 0 || stands.some((word) => APPLIED_STATE_WORDS.test(word));
       if (isShown && stands.length > 0 && !gone.some((word) => stands.includes(word)))
         return { ...(each !== '' && { each }), state, stands, ...(gone.length > 0 && { gone }) };
     }

@@ -2,7 +2,7 @@
  * Chooses for `openapi.ts` the few operations of an OpenAPI document that a first draft sends. A document may have hundreds, so those are preferred whose names
  * promise an effect, such as `POST /payments`. `hasActionWord(PATTERN)` tests an operation's name against a pattern of `words.ts`.
  */
-import { type ApiOperation, has, parentOf } from './operations.ts';
+import { type ApiOperation, hasActionWord, parentOf } from './operations.ts';
 import { ABORTS, COMMITS, HOLDS, MAKES, UNDOES } from './words.ts';
 
 const MAX_ACTIONS = 6;
@@ -16,12 +16,14 @@ export function chosenOperations(
   makerOf: (later: ApiOperation) => ApiOperation | undefined,
 ): readonly ApiOperation[] {
   const ranked = rankedByWords(writes);
-  const ends = ranked.filter((each) => has(COMMITS)(each) || has(ABORTS)(each) || each.method === 'DELETE');
+  const ends = ranked.filter(
+    (each) => hasActionWord(COMMITS)(each) || hasActionWord(ABORTS)(each) || each.method === 'DELETE',
+  );
   const makersOfEnds = new Map(ends.map((each) => [each, makerOf(each)]));
   const endsOf = (maker: ApiOperation): readonly ApiOperation[] =>
     ends.filter((each) => each !== maker && makersOfEnds.get(each) === maker);
   const groups = ranked.map((each) => [each, ...endsOf(each)].slice(0, MAX_ACTIONS));
-  const firstHold = groups.find(([, ...itsEnds]) => itsEnds.some(has(COMMITS)));
+  const firstHold = groups.find(([, ...itsEnds]) => itsEnds.some(hasActionWord(COMMITS)));
   const chosen = new Set<ApiOperation>(firstHold);
   for (const group of groups) {
     const [first] = group;
@@ -35,7 +37,9 @@ export function chosenOperations(
 
 /** Returns the operations whose words promise an effect, the likeliest first. If there is none, it returns all. */
 function rankedByWords(writes: readonly ApiOperation[]): readonly ApiOperation[] {
-  const promising = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => writes.filter(has(words)));
+  const promising = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) =>
+    writes.filter(hasActionWord(words)),
+  );
   const posts = [...new Set(promising)].filter(({ method, choice }) => method === 'POST' || choice !== undefined);
   const deletes = writes.filter(
     ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),

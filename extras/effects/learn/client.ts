@@ -9,11 +9,11 @@
 
 import { readSpec, withProblemsInSource } from '../../../conformance/harness/effects-file/reader/read.ts';
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { type EffectsFile, isOwn } from '../../../conformance/harness/effects-file/system-schema.ts';
+import { type EffectsFile, isOwnService } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
-import { type Claims, claimsBy, claimsByWords } from './flow.ts';
-import { type DraftRunPlace, runDraft } from './learner.ts';
-import { fileFieldsOf, type Runner, recordClient, rehearsed, type Sketch } from './sketch.ts';
+import { type Claims, claimsByProviderChanges, claimsByWords } from './flow.ts';
+import { type DraftRunSettings, runDraft } from './learner.ts';
+import { type DraftRunner, fileFieldsOf, recordClient, type Sketch, sketchProvenByReplay } from './sketch.ts';
 
 const REMEDY =
   'Name a fixed header under "headers" of the server, and a signature under its "sign". Or write "given" and "actions" in place of "client": finality learn --serve drafts them.';
@@ -21,7 +21,7 @@ const REMEDY =
 /** Derives what each action claims from what it changed at the providers. A refund that gives nothing back is a failure, so it claims to undo all the same. */
 function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
   if (effects.length === 0) return books.length === 1 ? claimsByWords(flow, books[0]?.name) : new Map();
-  const seen = new Map(claimsBy(flow, changes));
+  const seen = new Map(claimsByProviderChanges(flow, changes));
   for (const part of flow.actions.filter(
     ({ name, template }) => /refund/i.test(name) && changes.get(template)?.length === 0,
   )) {
@@ -37,18 +37,18 @@ function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
 }
 
 /** Returns the completed file. The secrets that the client has sent are under `env` of the result. */
-export async function withClientPlayed(spec: Spec, place: DraftRunPlace): Promise<Parsed<Spec>> {
+export async function withClientPlayed(spec: Spec, place: DraftRunSettings): Promise<Parsed<Spec>> {
   const { written } = spec;
   if (written.client === undefined) return parsed(spec);
   const { client, actions: added = {}, ...file } = written;
   const [{ name: front }] = spec.ownServices;
   const writtenFront = file.services[front] ?? {};
-  const serve = isOwn(writtenFront) ? writtenFront : {};
-  const run: Runner = (members, open) =>
+  const serve = isOwnService(writtenFront) ? writtenFront : {};
+  const run: DraftRunner = (members, open) =>
     runDraft(place, { ...file, ...members, env: { ...members.env, ...file.env } }, { open });
   const recording = await recordClient(run, client);
   if (!recording.ok) return recording;
-  const sketch = await rehearsed(run, recording.value, { serve, actions: added });
+  const sketch = await sketchProvenByReplay(run, recording.value, { serve, actions: added });
   const { templates, flow, doubts } = sketch;
   if (doubts.length > 0) return refused('/client', withoutSecretValues(doubts.join('; '), templates.secrets), REMEDY);
   const { serve: server, ...members } = fileFieldsOf(sketch, claimsOf(sketch, spec), { ...file, serve });

@@ -4,11 +4,11 @@
  * has a verdict.
  */
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
-import { type DraftRunPlace, problemsIn, runDraft } from './learner.ts';
+import { type DraftRunSettings, problemsIn, runDraft } from './learner.ts';
 
 /** `env` has the secrets that the draft leaves to its user. They are used for this run, and are not written into the result. */
 export async function withClock(
-  place: DraftRunPlace,
+  place: DraftRunSettings,
   file: EffectsFile,
   env: EffectsFile['env'] = {},
 ): Promise<EffectsFile> {

@@ -6,11 +6,11 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { basename } from 'node:path';
-import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
-import { textOf } from '../../../model/files/encoding.ts';
+import { isObject, parseUntrustedJson, valueAtJsonPointer } from '../../../conformance/io/values.ts';
+import { decodeTextFile } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed } from '../../../model/input.ts';
 import { type ComposeInput, draftFromCompose } from './compose/draft.ts';
-import type { Merge } from './compose/merging.ts';
+import type { MergeComposeFiles } from './compose/merging.ts';
 import type { Files } from './compose/project.ts';
 
 /** A file that is missing and one that cannot be read get the same line under `guessed`. */
@@ -25,7 +25,7 @@ function unlessUnreadable<Value>(read: () => Value): Value | undefined {
 function textAt(path: string): string | undefined {
   const stats = statSync(path);
   if (!stats.isFile() || stats.size > LIMITS.documentBytes) return undefined;
-  const text = textOf(readFileSync(path), LIMITS.documentBytes);
+  const text = decodeTextFile(readFileSync(path), LIMITS.documentBytes);
   return text.ok ? text.value : undefined;
 }
 
@@ -43,7 +43,7 @@ const ONLY_MERGE = ['interpolate', 'env-resolution', 'path-resolution', 'normali
 const MERGE_MS = 30_000;
 
 /** Runs `docker compose config`. An error of Compose may quote a secret, so it is not passed on. */
-const mergeByCompose: Merge = (paths) => {
+const mergeByCompose: MergeComposeFiles = (paths) => {
   const { PATH, HOME, DOCKER_CONFIG } = process.env;
   const offline = { COMPOSE_EXPERIMENTAL_GIT_REMOTE: 'false', COMPOSE_EXPERIMENTAL_OCI_REMOTE: 'false' };
   const env = { PATH, HOME, DOCKER_CONFIG, ...offline };
@@ -72,12 +72,12 @@ const mergeByCompose: Merge = (paths) => {
 
 /** Recognizes a Compose file by its text or its name, without parsing YAML, so that a damaged one gets the errors of a Compose file. */
 export function isComposeFile(path: string, bytes: Uint8Array): boolean {
-  const decoded = textOf(bytes, LIMITS.yamlBytes);
+  const decoded = decodeTextFile(bytes, LIMITS.yamlBytes);
   const text = decoded.ok ? decoded.value : '';
   if (/^["']?(?:openapi|swagger)["']?\s*:/m.test(text)) return false;
   const hasServices = /^ *["']?services["']?\s*:/m.test(text) && /\b(?:image|build|extends)["']?\s*:/.test(text);
-  const json = jsonIn(text);
-  if (json !== undefined) return isObject(pointedAt(json, '/services'));
+  const json = parseUntrustedJson(text);
+  if (json !== undefined) return isObject(valueAtJsonPointer(json, '/services'));
   return hasServices || /^include\s*:/m.test(text) || /compose.*\.ya?ml$/i.test(basename(path));
 }
 

@@ -21,7 +21,7 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import { bodyOf } from '../../../conformance/harness/mocks/body.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { jsonIn } from '../../../conformance/io/values.ts';
+import { parseUntrustedJson } from '../../../conformance/io/values.ts';
 import { httpClient } from '../drivers/client.ts';
 import { newClientOrder } from '../drivers/client-order.ts';
 import { Customer } from '../drivers/customer.ts';
@@ -30,7 +30,7 @@ import { runQuery, SetupStepFailed, takeSetupStep } from '../drivers/queries.ts'
 import type { RunContext } from '../drivers/run-context.ts';
 import { ClientSession, type SessionObserver } from '../drivers/session.ts';
 import { deliverLateCalls } from '../drivers/settling.ts';
-import { settle } from '../drivers/short-waits.ts';
+import { waitUntilOnlyPolling } from '../drivers/short-waits.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import type { ReadSample } from './books.ts';
@@ -39,18 +39,18 @@ import type { FlowRequest } from './flow.ts';
 import { type RelayedMatchers, relayedMatchers } from './relayed.ts';
 import type { Template } from './templates.ts';
 
-export type Work = (session: ClientSession) => Promise<void>;
+export type SessionWork = (session: ClientSession) => Promise<void>;
 
 /** A draft has no books or lists yet, so these runs have nothing to read. */
 const NOTHING_TO_READ: SessionObserver = {
   recorded: () => EMPTY_RECORDING,
   read: async (moment) => ({ moment, eventCount: 0, records: [], invariants: [] }),
-  keep: () => {},
-  isKeepingBack: () => false,
+  addSnapshot: () => {},
+  isProgramWaitingForHarness: () => false,
 };
 
 export const driverOfWork =
-  (work: Work) =>
+  (work: SessionWork) =>
   (context: RunContext): Driver => ({
     subjectOf: () => context.order,
     async run() {
@@ -73,7 +73,7 @@ function recordRequest(context: RunContext, label: string): (status: number) => 
 }
 
 /** Runs the client, which reaches the server through a port of the harness. */
-export async function watch(
+export async function recordThroughProxy(
   { context, deliveries }: ClientSession,
   command: string,
 ): Promise<readonly RecordedExchange[]> {
@@ -99,7 +99,7 @@ export async function watch(
       outgoing.write(part);
     }
     const { text } = bodyOf(reply.headers, Buffer.concat(parts));
-    const answer = { status: reply.statusCode ?? null, headers: reply.headers, text, json: jsonIn(text) };
+    const answer = { status: reply.statusCode ?? null, headers: reply.headers, text, json: parseUntrustedJson(text) };
     answered(answer.status ?? 500);
     // A change at a provider counts for this request only if no other request was open meanwhile.
     const hasEffect = isAlone && turn === begun && context.events.slice(from).flatMap(changesIn).length > 0;
@@ -116,7 +116,7 @@ export async function watch(
   );
   try {
     const BASE_URL = `http://127.0.0.1:${(listener.address() as AddressInfo).port}`;
-    context.watchdog.watch('the client', false);
+    context.watchdog.startTimeLimit('the client', false);
     const client = context.start(command, { BASE_URL }, context.values);
     client.process.child.stdin?.end();
     const { code, text } = await context.until(client.exited);
@@ -129,7 +129,7 @@ export async function watch(
   }
 }
 
-export interface Rehearsal {
+export interface ReplayFindings {
   readonly changes: Map<Template, readonly EffectChange[]>;
   readonly samples: ReadSample[];
   readonly matchers: Map<Template, RelayedMatchers>;
@@ -139,11 +139,11 @@ export interface Rehearsal {
  * Sends the requests of `path`, which must also be the file's `given`, in the same order. Before the first action and after each, it tries the reads. The
  * results go into `found`.
  */
-export async function rehearse(
+export async function replayRequests(
   session: ClientSession,
   path: readonly FlowRequest[],
   reads: readonly Template[],
-  found: Rehearsal,
+  found: ReplayFindings,
 ): Promise<void> {
   const { context } = session;
   const customer = new Customer(context.order);
@@ -177,7 +177,7 @@ export async function rehearse(
       relayedMatchers(json, callsIn(context.events.slice(from)), context.spec.services),
     );
     await session.deliveries.flush();
-    if (part.kind === 'action') await settle(context);
+    if (part.kind === 'action') await waitUntilOnlyPolling(context);
     await deliverLateCalls(context);
     found.changes.set(part.template, context.events.slice(from).flatMap(changesIn));
     if (part.kind === 'action' && done.push(part) > 0) await sample();

@@ -12,7 +12,7 @@ import type { EffectChange, EffectState } from '../../../conformance/harness/eve
 import { shortListOf } from './exchange.ts';
 import type { Template } from './templates.ts';
 import { appendUnder } from './text-index.ts';
-import { Names, type Value } from './values.ts';
+import { type PlaceholderValue, UniqueNames } from './values.ts';
 import { ABORTS, COMMITS, HOLDS, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
 
 /** A request of the draft. It stands for all recorded requests with the same purpose, for whichever order. */
@@ -29,7 +29,7 @@ export interface FlowRequest {
 }
 
 /** What each request has changed at the providers. */
-export type Changes = ReadonlyMap<Template, readonly EffectChange[]>;
+export type ChangesByTemplate = ReadonlyMap<Template, readonly EffectChange[]>;
 
 export interface Flow {
   readonly parts: readonly FlowRequest[];
@@ -44,7 +44,7 @@ const namedBy = (template: Template) => [...template.gives, ...resourcesOf(templ
 export const isAboutResource = ({ template }: FlowRequest): boolean => resourcesOf(template).length > 0;
 
 /** Returns, for each value, the index of the last write that sends it. */
-function lastWritesOf(templates: readonly Template[]): ReadonlyMap<Value, number> {
+function lastWritesOf(templates: readonly Template[]): ReadonlyMap<PlaceholderValue, number> {
   const usesOf = ({ isWrite, isLookup, uses }: Template) => (isWrite && !isLookup ? [...uses] : []);
   return new Map(templates.flatMap((template, index) => usesOf(template).map((value) => [value, index] as const)));
 }
@@ -54,7 +54,7 @@ function lastWritesOf(templates: readonly Template[]): ReadonlyMap<Value, number
  * of its session.
  */
 class Predecessors {
-  private readonly byValue = new Map<Value, Set<FlowRequest>>();
+  private readonly byValue = new Map<PlaceholderValue, Set<FlowRequest>>();
   private session: number | undefined;
   private readonly actionsOfSession = new Set<FlowRequest>();
   private readonly namelessActionsOfSession = new Set<FlowRequest>();
@@ -84,7 +84,7 @@ class Predecessors {
     if (named.length === 0) this.namelessActionsOfSession.add(part);
   }
 
-  private link(value: Value, part: FlowRequest): void {
+  private link(value: PlaceholderValue, part: FlowRequest): void {
     this.byValue.set(value, (this.byValue.get(value) ?? new Set()).add(part));
   }
 }
@@ -102,7 +102,7 @@ const isHold = ({ word, isWrite, isLogin }: Template): boolean => isWrite && !is
  * A write is a step only if it logs in, or if it makes something that later requests name and changes nothing at a provider. Any other write is an action, so
  * that it gets faults.
  */
-function kindOf(template: Template, changes: Changes, isNeeded: boolean): FlowRequest['kind'] {
+function kindOf(template: Template, changes: ChangesByTemplate, isNeeded: boolean): FlowRequest['kind'] {
   const { word, isWrite, gives, answer } = template;
   if (template.isNamed || (changes.get(template)?.length ?? Number(template.hasEffect)) > 0) return 'action';
   if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
@@ -114,7 +114,7 @@ function kindOf(template: Template, changes: Changes, isNeeded: boolean): FlowRe
 
 const routeOf = ({ written, word }: Template): string => `${written.call} ${word}`;
 
-export function flowOf(templates: readonly Template[], changes: Changes): Flow {
+export function flowOf(templates: readonly Template[], changes: ChangesByTemplate): Flow {
   const parts: FlowRequest[] = [];
   const places = new Map<FlowRequest, number>();
   const inOrder = (some: Iterable<FlowRequest>) =>
@@ -122,7 +122,7 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
   const partsByRoute = new Map<string, FlowRequest[]>();
   const predecessors = new Predecessors();
   const lastWrites = lastWritesOf(templates);
-  const actionNames = new Names();
+  const actionNames = new UniqueNames();
   const merged: string[] = [];
   for (const [index, template] of templates.entries()) {
     if (template.isWrite && /log.?out|sign.?out/i.test(template.word)) continue;
@@ -172,7 +172,7 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
 }
 
 /** Returns the requests that lead from the start to an action's end. */
-export const pathTo = ({ given }: Flow, action: FlowRequest): readonly FlowRequest[] => [
+export const requestsUpTo = ({ given }: Flow, action: FlowRequest): readonly FlowRequest[] => [
   ...given,
   ...[...action.after, action].flatMap((each) => [...each.steps, each]),
 ];
@@ -180,7 +180,7 @@ export const pathTo = ({ given }: Flow, action: FlowRequest): readonly FlowReque
 export type Claims = ReadonlyMap<Template, ReadonlyMap<string, EffectState>>;
 
 /** Derives the claims from what the providers saw. An action that gives back only a part claims nothing. */
-export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
+export const claimsByProviderChanges = ({ actions }: Flow, changes: ChangesByTemplate): Claims =>
   new Map(
     actions.map((part) => {
       const whole = (changes.get(part.template) ?? []).filter(({ isPart, isRest }) => !isPart && !isRest);

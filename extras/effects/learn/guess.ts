@@ -10,13 +10,13 @@
 
 import { PAYMENT_PRESETS } from '../../../conformance/harness/effects-file/provider-schema.ts';
 import type { PresetName, WrittenEffect, WrittenService } from '../../../conformance/harness/effects-file/schema.ts';
-import { routeFrom, routeText, TOOL, type Verb } from '../../../conformance/harness/effects-file/spec.ts';
+import { MCP_TOOL_METHOD, routeFrom, routeText, type Verb } from '../../../conformance/harness/effects-file/spec.ts';
 import { toolRequest } from '../../../conformance/harness/mocks/mcp.ts';
 import { PRESETS, presetAt } from '../../../conformance/harness/mocks/presets/index.ts';
 import {
   httpRequest,
   type MockRequest,
-  parametersOf,
+  pathParametersOf,
   type RawRequest,
 } from '../../../conformance/harness/mocks/request.ts';
 import type { ProviderFault } from '../../../conformance/harness/search/faults.ts';
@@ -30,7 +30,7 @@ export interface SeenRequest {
   readonly order: string;
 }
 
-export interface Guessed {
+export interface GuessedProviders {
   services: Record<string, WrittenService>;
   effects: Record<string, WrittenEffect>;
   guessed: string[];
@@ -40,7 +40,7 @@ export interface Guessed {
 function templateOf({ method, path }: MockRequest, order: string): string {
   const segment = (text: string) =>
     text.includes(order) ? ':order' : /\d/.test(text) && !/^(v\d+|oauth2)$/.test(text) ? ':id' : text;
-  return method === TOOL ? path : path.split('/').map(segment).join('/');
+  return method === MCP_TOOL_METHOD ? path : path.split('/').map(segment).join('/');
 }
 
 /** Finds the preset that has this route for a payment. Others may have the same route, so the service must also have the preset's name. */
@@ -51,7 +51,7 @@ function presetFor(at: string, request: MockRequest): PresetName | undefined {
       replies = {},
     } = PRESETS[name];
     const fixed = Object.keys(replies).map((call) => routeFrom('read', call));
-    return [...routes, ...optionalRoutes, ...fixed].some((route) => parametersOf(route, request) !== undefined);
+    return [...routes, ...optionalRoutes, ...fixed].some((route) => pathParametersOf(route, request) !== undefined);
   };
   return presetAt(request.path) ?? PAYMENT_PRESETS.find((name) => at.includes(name) && fits(name));
 }
@@ -61,7 +61,7 @@ export function guessFrom(
   given: Readonly<Record<string, WrittenService>>,
   seen: readonly SeenRequest[],
   isServer: boolean,
-): Guessed {
+): GuessedProviders {
   const draft = new Draft(given, isServer);
   for (const each of seen) draft.add(each);
   return draft.finished();
@@ -111,7 +111,7 @@ class Draft {
     const own = this.partialEffects.filter((partial) => partial.at === at);
     const preset = presetFor(service.preset ?? at, request);
     const ends = preset && PRESETS[preset].kinds[0].routes.filter(({ verb }) => verb === 'commit' || verb === 'abort');
-    if (ends?.some((each) => parametersOf(each, request) !== undefined)) this.capturing.add(at);
+    if (ends?.some((each) => pathParametersOf(each, request) !== undefined)) this.capturing.add(at);
     if (
       service.preset !== undefined &&
       (preset !== undefined || PRESETS[service.preset].kinds.some((kind) => path.startsWith(kind.path)))
@@ -144,7 +144,7 @@ class Draft {
     else this.begin(at, path, request, order, undefined);
   }
 
-  finished(): Guessed {
+  finished(): GuessedProviders {
     const effects = this.partialEffects.map((partial) => [partial.name, this.effectOf(partial)] as const);
     for (const [name, service] of Object.entries(this.services)) {
       if (service.preset !== undefined) delete service.key;
@@ -184,7 +184,9 @@ class Draft {
     const header = Object.keys(raw.headers).find(isKey);
     const field = leavesOf(fields).find(([name]) => isKey(name))?.[0];
     const key =
-      header === undefined ? field && `${method === TOOL ? 'argument' : 'body'}:${field}` : `header:${header}`;
+      header === undefined
+        ? field && `${method === MCP_TOOL_METHOD ? 'argument' : 'body'}:${field}`
+        : `header:${header}`;
     if (key !== undefined) service.key ??= key;
   }
 
@@ -239,7 +241,7 @@ class Draft {
     if (same !== undefined) this.guessed.push(`${name}: the field ${same} says which order it is for`);
     const written = routes.map(([verb, route]) => [
       verb,
-      route.startsWith(`${TOOL} `) ? { tool: route.slice(TOOL.length + 1) } : route,
+      route.startsWith(`${MCP_TOOL_METHOD} `) ? { tool: route.slice(MCP_TOOL_METHOD.length + 1) } : route,
     ]);
     const customer = this.isServer && presetAt(path) !== undefined && !this.confirming.has(at);
     if (customer) this.guessed.push(`${name}: the customer confirms it in the browser`);

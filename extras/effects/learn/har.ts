@@ -4,9 +4,9 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import * as z from 'zod';
-import { isObject, jsonIn } from '../../../conformance/io/values.ts';
+import { isObject, parseUntrustedJson } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { formOf } from '../drivers/client.ts';
+import { urlEncodedFormOf } from '../drivers/client.ts';
 import { type RecordedExchange, type Recording, shortListOf } from './exchange.ts';
 
 /** Recorders leave out much that the format demands, so only a request's method and URL are needed. An entry without a response counts as a success. */
@@ -81,7 +81,7 @@ function textOf(part: Payload): string {
   const body = part.text ?? '';
   if (body === '') return String(new URLSearchParams(params.map(({ name, value }): [string, string] => [name, value])));
   if (typeof body === 'string') return encoding === 'base64' ? Buffer.from(body, 'base64').toString() : body;
-  return mimeType.includes('urlencoded') ? String(formOf(body)) : JSON.stringify(body);
+  return mimeType.includes('urlencoded') ? String(urlEncodedFormOf(body)) : JSON.stringify(body);
 }
 
 /** Whether there was a body, and the recorder has left it out or has put it into another file. */
@@ -108,7 +108,7 @@ function exchangeOf(entry: Entry): RecordedExchange {
       status: response.status < 200 ? null : response.status,
       headers: headersOf(response.headers),
       text,
-      json: jsonIn(text),
+      json: parseUntrustedJson(text),
     },
   };
 }

@@ -7,7 +7,7 @@ import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
 import { HttpPort } from '../drivers/client.ts';
 import type { ClientSession } from '../drivers/session.ts';
 import type { Recording } from './exchange.ts';
-import type { Guessed } from './guess.ts';
+import type { GuessedProviders } from './guess.ts';
 import type { LearnOptions } from './learner.ts';
 import { MAILS } from './words.ts';
 
@@ -16,7 +16,7 @@ const MAX_FOLDERS = 12;
 const PROBE_TIMEOUT_MS = 5_000;
 
 /** Returns the usual ends of the paths at which servers take the webhooks of these providers. */
-export function usualHooks(names: readonly string[]): readonly string[] {
+export function usualWebhookPaths(names: readonly string[]): readonly string[] {
   const words = ['webhook', 'webhooks', 'hook', 'hooks'];
   const named = names.flatMap((name) =>
     words.flatMap((word) => [`${word}/${name}`, `${name}/${word}`, `${name}-${word}`]),
@@ -25,7 +25,7 @@ export function usualHooks(names: readonly string[]): readonly string[] {
 }
 
 /** Returns the paths to which the client has written, and those above them, as far as they have no id. The latest come first. */
-export function foldersOf({ exchanges }: Recording): readonly string[] {
+export function pathPrefixesOf({ exchanges }: Recording): readonly string[] {
   const paths = exchanges.toReversed().flatMap(({ request: { method, url } }) => {
     const segments = method === 'GET' ? [] : (/^(\/(v\d+|[A-Za-z_-]+)(?=[/?]|$))*/.exec(url)?.[0].split('/') ?? []);
     return segments.map((_, index) => segments.slice(0, index + 1).join('/'));
@@ -34,7 +34,7 @@ export function foldersOf({ exchanges }: Recording): readonly string[] {
 }
 
 /** Returns the first path to which the server responds differently than to a made-up path in the same folder. No response counts as different too. */
-export async function probe(
+export async function probeForWebhookPath(
   session: ClientSession,
   folders: readonly string[],
   ends: readonly string[],
@@ -42,7 +42,7 @@ export async function probe(
   const { context, server } = session;
   const statusAt = async (path: string) => {
     await context.supervisor.ensureRunning();
-    context.watchdog.watch(`the request POST ${path}`);
+    context.watchdog.startTimeLimit(`the request POST ${path}`);
     const { answer, hangUp } = (await new HttpPort(context, server).prepare('POST', path, {}, {}))();
     const timer = setTimeout(hangUp, PROBE_TIMEOUT_MS);
     return (await answer.finally(() => clearTimeout(timer))).status;
@@ -58,10 +58,10 @@ export async function probe(
 
 /** Gives the route to the provider that it names, or else to the first that is no mailer. */
 export function withWebhook(
-  providers: Guessed,
+  providers: GuessedProviders,
   path: string | undefined,
   { env = {}, passEnv = [] }: LearnOptions,
-): Guessed {
+): GuessedProviders {
   const { services, effects, guessed } = providers;
   const names = Object.entries(effects).flatMap(([name, { at = '' }]) =>
     MAILS.test(name) || services[at]?.upstream ? [] : at,

@@ -9,18 +9,18 @@ import type { ApiDocument } from './api-document.ts';
 import { fieldNamed, fieldOfNewId, type IdFields, idFieldsIn, namesOneKindOfId } from './id-fields.ts';
 import {
   type ApiOperation,
-  actionOf,
-  has,
-  isLater,
+  actionWordOf,
+  commitsAbortsOrUndoes,
+  hasActionWord,
   parametersInPath,
   parentOf,
-  shapeOf,
   stepsBefore,
+  withoutParameterNames,
 } from './operations.ts';
-import { HOLDS, lastWord, MAKES, nounOf, objectOf, REGISTERS, WEBHOOK } from './words.ts';
+import { HOLDS, lastWord, MAKES, nounAfterVerb, nounOf, REGISTERS, WEBHOOK } from './words.ts';
 
 /** The `later` request names, in a field outside its path, what the `earlier` one has made. */
-export interface Link extends IdFields {
+export interface IdLink extends IdFields {
   readonly earlier: ApiOperation;
   readonly later: ApiOperation;
 }
@@ -43,24 +43,25 @@ export class IdMakers {
   /** Returns the operation that makes the resource which `later` commits, aborts or deletes. */
   makerOfSubject(later: ApiOperation): ApiOperation | undefined {
     const [name, pathBefore] = parametersInPath(later.path).at(-1) ?? [];
-    if (name === undefined || pathBefore === undefined) return this.chainTo(later).find((each) => each !== later);
+    if (name === undefined || pathBefore === undefined)
+      return this.withPrerequisites(later).find((each) => each !== later);
     return this.makerAt(pathBefore) ?? this.sourceOf(name)?.maker;
   }
 
   /** Returns the operation, after those that it must follow although its path does not say so. */
-  chainTo(operation: ApiOperation): readonly ApiOperation[] {
+  withPrerequisites(operation: ApiOperation): readonly ApiOperation[] {
     const steps = stepsBefore(
       operation,
-      this.api.operations.filter((each) => !this.api.grantsAccess(each)),
+      this.api.operations.filter((each) => !this.api.isOAuthAuthorize(each)),
     );
     if (steps.length === 0) return [operation];
     const namesItsMaker = this.api.fieldsOf(operation).some(([name]) => this.makerOfField(name, operation));
-    const follows = steps.some(has(HOLDS)) || this.linkOf(operation, steps).length > 0;
+    const follows = steps.some(hasActionWord(HOLDS)) || this.linkOf(operation, steps).length > 0;
     return follows && !namesItsMaker ? [...steps, operation] : [operation];
   }
 
   /** Returns at most one link: to the last of the steps whose response shows the id, or else to the first. */
-  linkOf(later: ApiOperation, steps: readonly ApiOperation[]): readonly Link[] {
+  linkOf(later: ApiOperation, steps: readonly ApiOperation[]): readonly IdLink[] {
     const clientsOwn = steps.slice(0, 1).flatMap((first) => this.api.fieldsOf(first));
     const links = steps.flatMap((earlier) => {
       const fields = idFieldsIn(this.api.fieldsOf(later), clientsOwn, leavesOf(this.api.successOf(earlier)[1]));
@@ -72,22 +73,31 @@ export class IdMakers {
   /** Returns the operation that makes the resources of a collection. If the path is a verb, as `/capture_intent` is, that is an operation beside it. */
   makerAt(path: string): ApiOperation | undefined {
     const beside = this.api.operations.filter(
-      (each) => each.method === 'POST' && parentOf(each.path) === parentOf(path) && !isLater(lastWord(each.path)),
+      (each) =>
+        each.method === 'POST' && parentOf(each.path) === parentOf(path) && !commitsAbortsOrUndoes(lastWord(each.path)),
     );
-    const noun = objectOf(lastWord(path)).toLowerCase();
+    const noun = nounAfterVerb(lastWord(path)).toLowerCase();
     const makers = beside
-      .filter(has(/^(create|new)/i))
-      .filter((each) => !REGISTERS.test(objectOf(lastWord(each.path))));
-    const guess = makers.find((each) => each.path.toLowerCase().includes(noun)) ?? beside.find(has(MAKES)) ?? makers[0];
-    return this.api.at('POST', path) ?? (isLater(lastWord(path)) ? guess : this.makerBelow(path));
+      .filter(hasActionWord(/^(create|new)/i))
+      .filter((each) => !REGISTERS.test(nounAfterVerb(lastWord(each.path))));
+    const guess =
+      makers.find((each) => each.path.toLowerCase().includes(noun)) ?? beside.find(hasActionWord(MAKES)) ?? makers[0];
+    return (
+      this.api.operationAt('POST', path) ?? (commitsAbortsOrUndoes(lastWord(path)) ? guess : this.makerBelow(path))
+    );
   }
 
   /** A collection without a POST of its own may have a verb for that, as `/deposits` has `/deposits/authorize`. */
   private makerBelow(path: string): ApiOperation | undefined {
     const verbs = this.api.operations
-      .filter((each) => each.method === 'POST' && shapeOf(parentOf(each.path)) === shapeOf(path))
-      .filter((each) => !each.path.endsWith('}') && !isLater(lastWord(each.path)) && !this.api.grantsAccess(each));
-    return [HOLDS, /^(create|new)/i, MAKES].flatMap((words) => verbs.filter(has(words)))[0];
+      .filter(
+        (each) => each.method === 'POST' && withoutParameterNames(parentOf(each.path)) === withoutParameterNames(path),
+      )
+      .filter(
+        (each) =>
+          !each.path.endsWith('}') && !commitsAbortsOrUndoes(lastWord(each.path)) && !this.api.isOAuthAuthorize(each),
+      );
+    return [HOLDS, /^(create|new)/i, MAKES].flatMap((words) => verbs.filter(hasActionWord(words)))[0];
   }
 
   /**
@@ -100,12 +110,14 @@ export class IdMakers {
     const isGivenTheId = (each: ApiOperation): boolean =>
       each.path.includes(`{${name}}`) || fieldNamed(name, this.api.fieldsOf(each)) !== undefined;
     const sources = this.api.operations
-      .filter((each) => each.method === 'POST' && !isLater(actionOf(each)) && !WEBHOOK.test(each.path))
+      .filter(
+        (each) => each.method === 'POST' && !commitsAbortsOrUndoes(actionWordOf(each)) && !WEBHOOK.test(each.path),
+      )
       .flatMap((maker) => {
-        const field = fieldOfNewId(name, actionOf(maker), () => this.api.responseFieldsOf(maker));
+        const field = fieldOfNewId(name, actionWordOf(maker), () => this.api.responseFieldsOf(maker));
         return field === undefined || isGivenTheId(maker) || this.api.logsIn(maker) ? [] : [{ maker, field }];
       });
-    const [source] = [HOLDS, MAKES, /./].flatMap((words) => sources.filter(({ maker }) => has(words)(maker)));
+    const [source] = [HOLDS, MAKES, /./].flatMap((words) => sources.filter(({ maker }) => hasActionWord(words)(maker)));
     this.sources.set(name, source);
     return source;
   }
@@ -114,7 +126,7 @@ export class IdMakers {
   fieldsTakenFrom(maker: ApiOperation): readonly string[] {
     this.idNames ??= this.namesOfAllIds();
     return this.idNames
-      .filter((name) => fieldOfNewId(name, actionOf(maker), () => this.api.responseFieldsOf(maker)) !== undefined)
+      .filter((name) => fieldOfNewId(name, actionWordOf(maker), () => this.api.responseFieldsOf(maker)) !== undefined)
       .flatMap((name) => this.sourceOf(name) ?? [])
       .filter((source) => source.maker === maker)
       .map(({ field }) => field);

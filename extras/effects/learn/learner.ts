@@ -9,19 +9,19 @@
 
 import { specOf } from '../../../conformance/harness/effects-file/reader/defaults.ts';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
-import { RESERVED } from '../../../conformance/harness/effects-file/reader/system-checks.ts';
+import { RESERVED_SERVICE_NAMES } from '../../../conformance/harness/effects-file/reader/system-checks.ts';
 import type { WrittenService } from '../../../conformance/harness/effects-file/schema.ts';
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { shellWord } from '../../../conformance/io/launch/shell.ts';
 import type { RunSummary } from '../search/run.ts';
 import { ScheduleRunner, type ScheduleRunnerOptions } from '../search/runner.ts';
-import { type Guessed, guessFrom, type SeenRequest } from './guess.ts';
+import { type GuessedProviders, guessFrom, type SeenRequest } from './guess.ts';
 import { freeName } from './words.ts';
 
-export type DraftRunPlace = Pick<ScheduleRunnerOptions, 'here' | 'isContained' | 'signal'>;
+export type DraftRunSettings = Pick<ScheduleRunnerOptions, 'here' | 'isContained' | 'signal'>;
 
-export interface LearnOptions extends DraftRunPlace, Pick<EffectsFile, 'env' | 'passEnv' | 'allow'> {
+export interface LearnOptions extends DraftRunSettings, Pick<EffectsFile, 'env' | 'passEnv' | 'allow'> {
   readonly command: readonly string[];
   /** Variables that get the base URL of a service. */
   readonly variables: readonly string[];
@@ -57,7 +57,7 @@ export function problemsIn(file: EffectsFile): readonly string[] {
 
 /** Runs the program once under a draft. The result is undefined if the run was interrupted. */
 export function runDraft(
-  place: DraftRunPlace,
+  place: DraftRunSettings,
   file: EffectsFile,
   { schedule = [], root, ...rest }: DraftRunOptions,
 ): Promise<RunSummary | undefined> {
@@ -81,7 +81,7 @@ export class Learner {
       this.addService(env.toLowerCase().replace(/_?(base_?)?(url|uri|endpoint)$/, ''), env, { env });
   }
 
-  get providers(): Guessed {
+  get providers(): GuessedProviders {
     return guessFrom(this.services, this.seen, this.isServer);
   }
 
@@ -120,7 +120,7 @@ export class Learner {
 
   private addService(wanted: string, known: string, service: WrittenService): void {
     const name = freeName(/^[a-z]/.test(wanted) ? wanted : 'service', [
-      ...RESERVED,
+      ...RESERVED_SERVICE_NAMES,
       SCRIPT,
       SERVER,
       ...Object.keys(this.services),

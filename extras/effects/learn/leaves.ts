@@ -2,7 +2,7 @@
  * Makes up a number or a string for a field of an OpenAPI document, for `schemas.ts`. It prefers a value that suits the field's name, such as 900 for `amount`
  * or "EUR" for `currency`, if the schema allows that. Otherwise it asks the library `openapi-sampler`.
  */
-import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
 import { bundledLibrary } from '../../../conformance/io/libraries/bundled.ts';
 
 type Schema = Readonly<Record<string, unknown>>;
@@ -21,7 +21,7 @@ const BY_FORMAT = new Map<unknown, string>([
 function sampled(schema: object): unknown {
   const { sample } = bundledLibrary('openapi-sampler');
   const options = { quiet: true, enablePatterns: true };
-  return attempt(() => sample(schema, options));
+  return undefinedIfThrows(() => sample(schema, options));
 }
 
 export function numberFor(schema: Schema, name: string): unknown {
@@ -50,7 +50,7 @@ export function textFor({ format, pattern, minLength = 0, maxLength }: Schema, n
     (each) =>
       each.length >= Number(minLength) &&
       each.length <= Number(maxLength ?? Infinity) &&
-      attempt(() => new RegExp(String(pattern ?? '')).test(each)),
+      undefinedIfThrows(() => new RegExp(String(pattern ?? '')).test(each)),
   );
   if (usual && (known !== undefined || (format ?? 'password') === 'password')) return usual;
   /** The sampler does not know the shorthands `\d` and `\w`, so they are replaced by digits. */

@@ -2,7 +2,7 @@
  * Tells `templates.ts` which requests of a recording are logins, and which values are secret because of where they were sent. The fields of a login, the
  * cookies and the tokens must not get into a draft. A request's *word* says what it does, and is usually the last word of its path.
  */
-import { decoded } from '../../../model/lenient.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
 import type { RecordedExchange } from './exchange.ts';
 import { LOGS_IN, MAKES } from './words.ts';
 
@@ -14,7 +14,7 @@ const HARMLESS_FIELD =
 const LOGIN_STEP = /(^|\/|(?<!\bpre)[_-])(o?auth2?|[2m]fa|t?otp|two.?factor|sso)([/_-]|$)/i;
 const SHOPPING = new RegExp(`${MAKES.source}|cart|basket|order|item`, 'i');
 
-export const isHarmless = (field: string, text: string): boolean =>
+export const isPublicLoginField = (field: string, text: string): boolean =>
   HARMLESS_FIELD.test(field) || /^(true|false|on|off|[01])$/.test(text);
 
 const tokenOf = ({ request }: RecordedExchange) => request.headers.authorization?.replace(/^\w+ +/, '') ?? [];
@@ -28,7 +28,7 @@ export function credentialsIn(exchanges: readonly RecordedExchange[]): readonly 
     ...cookiesSetBy(each),
   ]);
   const values = [...pairs.map((pair) => pair.replace(/^[^=]*="?|"$/g, '')), ...exchanges.flatMap(tokenOf)];
-  return [...new Set(values.flatMap((each) => [each, decoded(each)]))].filter(({ length }) => length >= 6);
+  return [...new Set(values.flatMap((each) => [each, decodeUrlPart(each)]))].filter(({ length }) => length >= 6);
 }
 
 /**

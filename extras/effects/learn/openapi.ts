@@ -4,27 +4,35 @@
  * recording. `hasActionWord(PATTERN)` tests an operation's word against a pattern of `words.ts`.
  */
 
-import { isObject, leavesOf, pointedAt, withField } from '../../../conformance/io/values.ts';
+import { isObject, leavesOf, valueAtJsonPointer, withField } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { formOf } from '../drivers/client.ts';
+import { urlEncodedFormOf } from '../drivers/client.ts';
 import { ApiDocument } from './api-document.ts';
 import { chosenOperations } from './chosen-operations.ts';
 import { type RecordedExchange, type Recording, shortListOf } from './exchange.ts';
-import { IdMakers, type Link } from './id-makers.ts';
+import { type IdLink, IdMakers } from './id-makers.ts';
 import { AMOUNT } from './leaves.ts';
-import { type ApiOperation, actionOf, has, isLater, type Node, parentOf, shapeOf } from './operations.ts';
+import {
+  type ApiOperation,
+  actionWordOf,
+  commitsAbortsOrUndoes,
+  hasActionWord,
+  type OpenApiNode,
+  parentOf,
+  withoutParameterNames,
+} from './operations.ts';
 import { listOf, Schemas } from './schemas.ts';
-import { ABORTS, COMMITS, ENVELOPE, HOLDS, MAKES, REGISTERS, UNDOES, WEBHOOK } from './words.ts';
+import { ABORTS, COMMITS, HOLDS, MAKES, REGISTERS, UNDOES, WEBHOOK, WRAPPER_FIELD } from './words.ts';
 
 const TOKEN_HEADER = /^(authorization|(x[-_])?((access|auth|session|user)[-_]?)?(token|jwt))$/i;
 
 const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
 
-export function openApiRecording(document: Node): Parsed<Recording> {
+export function openApiRecording(document: OpenApiNode): Parsed<Recording> {
   const client = new MadeUpClient(document);
   const { api } = client;
   const writes = api.operations.filter(({ method, path }) => method !== 'GET' && !WEBHOOK.test(path));
-  const open = writes.filter((each) => !api.logsIn(each) && !api.grantsAccess(each));
+  const open = writes.filter((each) => !api.logsIn(each) && !api.isOAuthAuthorize(each));
   if (open.length === 0)
     return refused(
       '/paths',
@@ -57,13 +65,13 @@ class MadeUpClient {
   readonly exchanges: RecordedExchange[] = [];
   readonly sent = new Set<ApiOperation>();
   readonly schemas: Schemas;
-  private readonly document: Node;
+  private readonly document: OpenApiNode;
   /** The ids of the present order, by the operation that has made each. */
   private readonly ids = new Map<ApiOperation, string>();
   private readonly pathValues = new Map<string, string>();
   /** The made-up responses of the present order. */
   private readonly responses = new Map<ApiOperation, unknown>();
-  private links: readonly Link[] = [];
+  private links: readonly IdLink[] = [];
   private isLoggingIn = false;
   private isLoggedIn = false;
   /** The last amount of the present order. */
@@ -71,7 +79,7 @@ class MadeUpClient {
   private orderBegins = 0;
   private token = 'made-up-token';
 
-  constructor(document: Node) {
+  constructor(document: OpenApiNode) {
     this.document = document;
     this.schemas = new Schemas(document, () => this.exchanges.length);
     this.api = new ApiDocument(document, this.schemas);
@@ -83,7 +91,8 @@ class MadeUpClient {
     const login = posts.filter((each) => !MAKES.test(each.path)).find((each) => this.api.logsIn(each));
     if (login === undefined) return;
     this.isLoggingIn = true;
-    for (const operation of [posts.find(has(REGISTERS)), login]) if (operation !== undefined) this.send(operation);
+    for (const operation of [posts.find(hasActionWord(REGISTERS)), login])
+      if (operation !== undefined) this.send(operation);
     this.isLoggingIn = false;
     this.isLoggedIn = true;
   }
@@ -97,20 +106,22 @@ class MadeUpClient {
     this.responses.clear();
     this.amount = Infinity;
     this.orderBegins = this.exchanges.length;
-    const needsMaker = (has(UNDOES)(operation) || has(COMMITS)(operation)) && operation.path.includes('{');
+    const needsMaker =
+      (hasActionWord(UNDOES)(operation) || hasActionWord(COMMITS)(operation)) && operation.path.includes('{');
     const resourceOf = ({ path }: ApiOperation) =>
       (path.endsWith('}') ? this.makers.makerAt(parentOf(path))?.path : undefined) ?? parentOf(path);
     const siblings = this.api.operations.filter(
       (each) => each !== operation && each.method === 'POST' && resourceOf(each) === resourceOf(operation),
     );
-    const makerWords = [MAKES, has(COMMITS)(operation) ? HOLDS : COMMITS, COMMITS];
-    const [maker] = needsMaker ? makerWords.flatMap((words) => siblings.filter(has(words))) : [];
-    const chain = maker === undefined ? this.makers.chainTo(operation) : [maker, operation];
+    const makerWords = [MAKES, hasActionWord(COMMITS)(operation) ? HOLDS : COMMITS, COMMITS];
+    const [maker] = needsMaker ? makerWords.flatMap((words) => siblings.filter(hasActionWord(words))) : [];
+    const chain = maker === undefined ? this.makers.withPrerequisites(operation) : [maker, operation];
     this.links =
       maker === undefined ? chain.flatMap((each, index) => this.makers.linkOf(each, chain.slice(0, index))) : [];
     for (const each of chain) this.send(each);
-    if (has(UNDOES)(operation) || has(ABORTS)(operation)) return;
-    const read = this.api.at('GET', `${operation.path}/{}`) ?? this.api.at('GET', parentOf(operation.path));
+    if (hasActionWord(UNDOES)(operation) || hasActionWord(ABORTS)(operation)) return;
+    const read =
+      this.api.operationAt('GET', `${operation.path}/{}`) ?? this.api.operationAt('GET', parentOf(operation.path));
     if (read?.path.includes('{') === true) this.send(read);
   }
 
@@ -120,7 +131,7 @@ class MadeUpClient {
     if (maker === undefined || this.ids.has(maker)) return maker && this.ids.get(maker);
     const id = this.send(maker);
     const fill = ['items', 'line-items', 'lines']
-      .map((word) => this.api.at('POST', `${path}/{}/${word}`))
+      .map((word) => this.api.operationAt('POST', `${path}/{}/${word}`))
       .find(Boolean);
     if (fill !== undefined && !this.ids.has(fill)) this.send(fill);
     return id;
@@ -143,8 +154,8 @@ class MadeUpClient {
     this.sent.add(operation);
     const link = this.links.find(({ later }) => later === operation);
     const linkedId = link && this.ids.get(link.earlier);
-    const isLinked = ({ name }: Node) => name === link?.sent;
-    const exampleOf = (each: Node) =>
+    const isLinked = ({ name }: OpenApiNode) => name === link?.sent;
+    const exampleOf = (each: OpenApiNode) =>
       this.tokenFor(each) ?? String(isLinked(each) ? linkedId : this.schemas.sample(each, String(each.name), true));
     const withLinkedId = (json: unknown) =>
       link && leavesOf(json).some(([name]) => isLinked({ name }))
@@ -175,7 +186,7 @@ class MadeUpClient {
         : media &&
           this.withBoundedAmount(withLinkedId(this.withIds(this.sampleOfBody(operation, media), operation)), operation);
     const isForm = fields.length > 0 || /form/.test(type);
-    const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
+    const body = json === undefined ? '' : isForm ? String(urlEncodedFormOf(json)) : JSON.stringify(json);
     const sentIn = (place: string) => [
       ...given(place),
       ...(this.api.logsIn(operation) ? [] : this.credentialsOf(node, place)),
@@ -196,7 +207,7 @@ class MadeUpClient {
   }
 
   /** Some documents list the header of the login's token as a parameter, and have no security scheme. */
-  private tokenFor({ name, in: place }: Node): string | undefined {
+  private tokenFor({ name, in: place }: OpenApiNode): string | undefined {
     if (place !== 'header' || !this.isLoggedIn || !TOKEN_HEADER.test(String(name))) return undefined;
     return /^authorization$/i.test(String(name)) ? `Bearer ${this.token}` : this.token;
   }
@@ -206,7 +217,10 @@ class MadeUpClient {
    * before it, and by its name unless that is as plain as `id`.
    */
   private pathValueOf(name: string, pathBefore: string, example: string): string {
-    const keys = [shapeOf(pathBefore), ...(/^(id|uuid|code|name|key|slug|number)$/i.test(name) ? [] : [name])];
+    const keys = [
+      withoutParameterNames(pathBefore),
+      ...(/^(id|uuid|code|name|key|slug|number)$/i.test(name) ? [] : [name]),
+    ];
     const value = keys.flatMap((key) => this.pathValues.get(key) ?? [])[0] ?? encodeURIComponent(example);
     for (const key of keys) this.pathValues.set(key, value);
     return value;
@@ -219,13 +233,13 @@ class MadeUpClient {
         ([each, is]) => AMOUNT.test(each) && !/\b\d+\b/.test(each) && is !== true && Number(is) > 0,
       ) ?? [];
     if (name === undefined) return json;
-    if (isLater(actionOf(operation)) && Number(value) > Number(this.amount))
+    if (commitsAbortsOrUndoes(actionWordOf(operation)) && Number(value) > Number(this.amount))
       return withField(json, name.split('.'), typeof value === 'string' ? String(this.amount) : Number(this.amount));
     this.amount = value;
     return json;
   }
 
-  private sampleOfBody({ choice }: ApiOperation, media: Node): unknown {
+  private sampleOfBody({ choice }: ApiOperation, media: OpenApiNode): unknown {
     const sample = this.schemas.sample(choice?.body ?? media, '', true);
     return choice === undefined ? sample : withField(sample, [choice.field], choice.value);
   }
@@ -259,7 +273,7 @@ class MadeUpClient {
     const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^[^.]*(id|reference)$/i, /\.id$/];
     const isWrappedId = (field: string): boolean => {
       const [last, ...wrappers] = field.split('.').reverse();
-      return !isLogin && last === 'id' && wrappers.length > 0 && wrappers.every((each) => ENVELOPE.test(each));
+      return !isLogin && last === 'id' && wrappers.length > 0 && wrappers.every((each) => WRAPPER_FIELD.test(each));
     };
     const name =
       this.links.find(({ earlier }) => earlier === operation)?.given ??
@@ -282,14 +296,14 @@ class MadeUpClient {
 
   /** Returns the names and values that the operation's security scheme asks for in the place `wanted`, which is `header` or `query`. */
   private credentialsOf(
-    { security = this.document.security }: Node,
+    { security = this.document.security }: OpenApiNode,
     wanted: string,
   ): readonly (readonly [string, string])[] {
-    const schemes = this.schemas.node(
-      this.document.securityDefinitions ?? pointedAt(this.document, '/components/securitySchemes'),
+    const schemes = this.schemas.dereferenced(
+      this.document.securityDefinitions ?? valueAtJsonPointer(this.document, '/components/securitySchemes'),
     );
-    return Object.keys(this.schemas.node(listOf(security)[0])).flatMap((each) => {
-      const { type, scheme, name, in: place } = this.schemas.node(schemes[each]);
+    return Object.keys(this.schemas.dereferenced(listOf(security)[0])).flatMap((each) => {
+      const { type, scheme, name, in: place } = this.schemas.dereferenced(schemes[each]);
       if (wanted !== (type === 'apiKey' ? place : 'header')) return [];
       if (type === 'apiKey')
         return [[place === 'header' ? String(name).toLowerCase() : String(name), this.token] as const];

@@ -4,56 +4,57 @@
  */
 import { ABORTS, COMMITS, HOLDS, lastWord, MAKES, UNDOES } from './words.ts';
 
-export type Node = Readonly<Record<string, unknown>>;
+export type OpenApiNode = Readonly<Record<string, unknown>>;
 
 export interface ApiOperation {
   readonly method: string;
   readonly path: string;
   /** The path of the operation's server, such as `/api/v1`. */
   readonly base: string;
-  readonly node: Node;
-  readonly parameters: readonly Node[];
+  readonly node: OpenApiNode;
+  readonly parameters: readonly OpenApiNode[];
   /** An operation that takes its action in its body is listed once for each action. */
-  readonly choice?: Choice;
+  readonly choice?: ActionInBody;
 }
 
 /** One action of an operation, which a request asks for with `value` in the `field` of its body. */
-export interface Choice {
+export interface ActionInBody {
   readonly field: string;
   readonly value: string;
   /** The word that says what the action does. That is the value, unless the path says more, as `/bookings` does for `create`. */
   readonly word: string;
   /** The schema or the media type from which the rest of the body is made up. */
-  readonly body: Node;
+  readonly body: OpenApiNode;
 }
 
 export const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
-export const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
+export const withoutParameterNames = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
 
 /** Returns each `{parameter}` of a path, with the part of the path before it. */
 export const parametersInPath = (path: string): readonly (readonly [name: string, pathBefore: string])[] =>
   [...path.matchAll(/\{([^}]*)\}/g)].map((match) => [match[1] ?? '', path.slice(0, match.index)]);
 
 /** Returns the word that says what an operation does. */
-export const actionOf = ({ choice, path }: ApiOperation): string => choice?.word ?? lastWord(path);
+export const actionWordOf = ({ choice, path }: ApiOperation): string => choice?.word ?? lastWord(path);
 
-export const has =
+export const hasActionWord =
   (words: RegExp) =>
   (operation: ApiOperation): boolean =>
-    words.test(actionOf(operation));
+    words.test(actionWordOf(operation));
 
 /** Whether the word is that of a request which commits, aborts or undoes an earlier one. */
-export const isLater = (word: string): boolean => [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
+export const commitsAbortsOrUndoes = (word: string): boolean =>
+  [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
 
 /** Returns what must be sent before an operation such as `POST /capture`, whose path has no parameter. Those operations lie beside it, or above it. */
 export function stepsBefore(operation: ApiOperation, all: readonly ApiOperation[]): readonly ApiOperation[] {
-  if (!isLater(actionOf(operation)) || operation.path.includes('{')) return [];
+  if (!commitsAbortsOrUndoes(actionWordOf(operation)) || operation.path.includes('{')) return [];
   const folder = parentOf(operation.path);
   const near = all.filter(({ method, path }) => method === 'POST' && [path, parentOf(path)].includes(folder));
-  const firstSteps = near.filter((each) => !isLater(actionOf(each)));
-  const [hold, maker] = [firstSteps.find(has(HOLDS)), firstSteps.find(has(MAKES))];
-  if (!has(UNDOES)(operation)) return [hold ?? maker ?? []].flat();
-  const commit = near.find((each) => each !== operation && has(COMMITS)(each));
+  const firstSteps = near.filter((each) => !commitsAbortsOrUndoes(actionWordOf(each)));
+  const [hold, maker] = [firstSteps.find(hasActionWord(HOLDS)), firstSteps.find(hasActionWord(MAKES))];
+  if (!hasActionWord(UNDOES)(operation)) return [hold ?? maker ?? []].flat();
+  const commit = near.find((each) => each !== operation && hasActionWord(COMMITS)(each));
   const first = commit === undefined ? (maker ?? hold) : (hold ?? maker);
   return first === undefined ? [] : [first, commit ?? []].flat();
 }

@@ -7,10 +7,10 @@ import { SOURCE } from '../../../conformance/harness/effects-file/flow-schema.ts
 import { leavesOf } from '../../../conformance/io/values.ts';
 import type { ServerResponseData } from '../drivers/client.ts';
 import { valueAt } from '../drivers/customer.ts';
-import { Substrings } from './text-index.ts';
+import { SubstringIndex } from './text-index.ts';
 
 /** Returns patterns that find `text` in `whole`: by the segment of a path before it, or else by what stands before it back to the last digit. */
-function patternsIn(whole: string, text: string, secrets: Substrings): readonly string[] {
+function patternsIn(whole: string, text: string, secrets: SubstringIndex): readonly string[] {
   return whole.split(text, 8).flatMap((before, index, parts) => {
     const open = secrets.within(before).reduce((now, secret) => now.split(secret).at(-1) ?? '', before);
     const [tail, after] = [open.slice(-40), parts[index + 1]?.slice(0, 1).trim()];
@@ -20,14 +20,14 @@ function patternsIn(whole: string, text: string, secrets: Substrings): readonly 
 }
 
 /** The places of one response. Every value of every later request is looked up here, so the response is read only once. */
-export class Places {
+export class ValuePlacesInResponse {
   private readonly answer: ServerResponseData;
-  private readonly secrets: Substrings;
+  private readonly secrets: SubstringIndex;
   private readonly leaves = new Map<string, string[]>();
   private readonly headers: readonly (readonly [name: string, lines: string])[];
 
   /** No pattern will have a part of the `secrets` in it. */
-  constructor(answer: ServerResponseData, secrets = new Substrings()) {
+  constructor(answer: ServerResponseData, secrets = new SubstringIndex()) {
     this.secrets = secrets;
     this.answer = answer;
     for (const [name, value] of leavesOf(answer.json))

@@ -8,7 +8,7 @@ import type { WrittenAction } from '../../../conformance/harness/effects-file/fl
 import type { Service } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
-import { fieldOf, jsonIn, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { leavesOf, parseUntrustedJson, valueAtDottedName, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 
 export type RelayedMatchers = Pick<WrittenAction, 'failed' | 'pending'>;
 
@@ -22,13 +22,13 @@ export function relayedMatchers(
   services: readonly Service[],
 ): RelayedMatchers {
   const source = calls.findLast(({ text = '' }) => {
-    const given = jsonIn(text);
-    return leavesOf(json).every(([name, value]) => fieldOf(given, name) === value);
+    const given = parseUntrustedJson(text);
+    return leavesOf(json).every(([name, value]) => valueAtDottedName(given, name) === value);
   });
   const preset = services.find(({ name }) => name === source?.to)?.preset;
   return Object.fromEntries(
-    Object.entries(preset === undefined ? {} : PRESETS[preset].words).flatMap(([meaning, words]) => {
-      const own = Object.entries(words).filter(([pointer]) => pointedAt(json, pointer) !== undefined);
+    Object.entries(preset === undefined ? {} : PRESETS[preset].nonSuccessStatuses).flatMap(([meaning, words]) => {
+      const own = Object.entries(words).filter(([pointer]) => valueAtJsonPointer(json, pointer) !== undefined);
       return own.length === 0 ? [] : [[meaning, own.map(([pointer, values]) => ({ [pointer]: values }))]];
     }),
   );

@@ -2,10 +2,10 @@
  * Follows the `$ref` references of an OpenAPI document, and makes up a value for a schema, from which `openapi.ts` builds requests and responses. An example,
  * constant or default that the document states is preferred, and `leaves.ts` invents other numbers and strings. A `OpenApiNode` is any object of the document.
  */
-import { isObject, pointedAt } from '../../../conformance/io/values.ts';
+import { isObject, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 import { numberFor, textFor } from './leaves.ts';
-import type { Node } from './operations.ts';
-import { ENVELOPE, STANDS } from './words.ts';
+import type { OpenApiNode } from './operations.ts';
+import { APPLIED_STATE_WORDS, WRAPPER_FIELD } from './words.ts';
 
 const MAX_DEPTH = 5;
 const MAX_MEMBERS = 40;
@@ -16,41 +16,43 @@ export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(val
 
 export class Schemas {
   readonly unresolved: string[] = [];
-  private readonly document: Node;
+  private readonly document: OpenApiNode;
   /** The schemas of the objects in the present sample. */
-  private readonly expanded: Node[] = [];
+  private readonly expanded: OpenApiNode[] = [];
   private readonly countOfRequests: () => number;
 
   /** `countOfRequests` makes the UUIDs of two requests differ. */
-  constructor(document: Node, countOfRequests: () => number) {
+  constructor(document: OpenApiNode, countOfRequests: () => number) {
     this.document = document;
     this.countOfRequests = countOfRequests;
   }
 
   /** Returns the content type of a body or a response, and the node with its schema and examples. */
-  mediaOf(written: unknown): readonly [type: string, media: Node | undefined] {
-    const node = this.node(written);
-    const content = this.node(node.content);
+  mediaOf(written: unknown): readonly [type: string, media: OpenApiNode | undefined] {
+    const node = this.dereferenced(written);
+    const content = this.dereferenced(node.content);
     const type = Object.keys(content).find((each) => each.includes('json')) ?? Object.keys(content)[0];
-    return type === undefined ? ['', node.schema === undefined ? undefined : node] : [type, this.node(content[type])];
+    return type === undefined
+      ? ['', node.schema === undefined ? undefined : node]
+      : [type, this.dereferenced(content[type])];
   }
 
   /**
    * Makes up a value for a schema, a parameter or a media type. A request has only the fields that it must have, if it names any. `above` has the enclosing
    * schemas.
    */
-  sample(written: unknown, name: string, isRequest: boolean, above: readonly Node[] = []): unknown {
-    const node = this.node(written);
+  sample(written: unknown, name: string, isRequest: boolean, above: readonly OpenApiNode[] = []): unknown {
+    const node = this.dereferenced(written);
     if (above.length === 0) this.expanded.length = 0;
     /** A response is read down to the fields of its resource, so the objects that only wrap the resource do not count. */
     const depth = above.filter((each) => each.properties && (isRequest || !this.isEnvelope(each))).length;
     if (written === undefined || above.includes(node) || depth > (isRequest ? MAX_DEPTH : 1)) return undefined;
     const inner = (each: unknown, member = name) => this.sample(each, member, isRequest, [...above, node]);
     const [first] = Object.values(isObject(node.examples) ? node.examples : {});
-    const example = node.example ?? (Array.isArray(node.examples) ? first : this.node(first).value);
+    const example = node.example ?? (Array.isArray(node.examples) ? first : this.dereferenced(first).value);
     const words = listOf(node.enum);
     const stated =
-      words.find((word) => !isRequest && STANDS.test(String(word))) ??
+      words.find((word) => !isRequest && APPLIED_STATE_WORDS.test(String(word))) ??
       example ??
       node.const ??
       node.default ??
@@ -64,11 +66,12 @@ export class Schemas {
       const isSpare = (member: string, each: unknown) =>
         above.some(({ properties }) => properties) &&
         !required.includes(member) &&
-        this.expanded.includes(this.node(each));
-      const members = Object.entries(this.node(node.properties))
+        this.expanded.includes(this.dereferenced(each));
+      const members = Object.entries(this.dereferenced(node.properties))
         .filter(
           ([member, each]) =>
-            !isRequest || (this.node(each).readOnly !== true && (required.length === 0 || required.includes(member))),
+            !isRequest ||
+            (this.dereferenced(each).readOnly !== true && (required.length === 0 || required.includes(member))),
         )
         .slice(0, isRequest ? MAX_MEMBERS : undefined)
         .map(([member, each]) => [member, isSpare(member, each) ? undefined : inner(each, member)]);
@@ -90,20 +93,20 @@ export class Schemas {
   }
 
   /** Whether the schema only wraps a resource: it has a field such as `data`, or only one field, such as `hold`. */
-  private isEnvelope({ properties }: Node): boolean {
-    const fields = Object.keys(this.node(properties));
-    return fields.length === 1 || fields.some((field) => ENVELOPE.test(field));
+  private isEnvelope({ properties }: OpenApiNode): boolean {
+    const fields = Object.keys(this.dereferenced(properties));
+    return fields.length === 1 || fields.some((field) => WRAPPER_FIELD.test(field));
   }
 
   /** Follows local references. Whatever is no object counts as an empty one. */
-  node(written: unknown, hops = 0): Node {
+  dereferenced(written: unknown, hops = 0): OpenApiNode {
     if (!isObject(written)) return {};
     const { $ref } = written;
     if (typeof $ref !== 'string') return written;
     const target = $ref.startsWith('#')
-      ? pointedAt(this.document, $ref.slice(1).replace(/%7B/gi, '{').replace(/%7D/gi, '}'))
+      ? valueAtJsonPointer(this.document, $ref.slice(1).replace(/%7B/gi, '{').replace(/%7D/gi, '}'))
       : undefined;
     if (target === undefined) this.unresolved.push($ref.replace(/^.*@|\?[^#]*/g, ''));
-    return hops < MAX_DEPTH ? this.node(target, hops + 1) : {};
+    return hops < MAX_DEPTH ? this.dereferenced(target, hops + 1) : {};
   }
 }

@@ -15,11 +15,19 @@ import { bookOf } from './books.ts';
 import { withoutSecretValues } from './client.ts';
 import { withClock } from './clock.ts';
 import type { Recording } from './exchange.ts';
-import { claimsBy, claimsByWords } from './flow.ts';
-import type { Guessed } from './guess.ts';
-import { foldersOf, probe, usualHooks, withWebhook } from './hooks.ts';
+import { claimsByProviderChanges, claimsByWords } from './flow.ts';
+import type { GuessedProviders } from './guess.ts';
+import { pathPrefixesOf, probeForWebhookPath, usualWebhookPaths, withWebhook } from './hooks.ts';
 import { commandOf, Learner, type LearnOptions, problemsIn, runDraft, SERVER, settingsOf } from './learner.ts';
-import { fileFieldsOf, type Runner, recordClient, rehearsed, type Sketch, sketchOf, tryWork } from './sketch.ts';
+import {
+  type DraftRunner,
+  fileFieldsOf,
+  recordClient,
+  type Sketch,
+  sketchOf,
+  sketchProvenByReplay,
+  whySessionWorkFails,
+} from './sketch.ts';
 import { MAILS } from './words.ts';
 
 export interface ServerOptions extends LearnOptions {
@@ -38,10 +46,16 @@ const NO_BOOKS = {
 };
 
 /** Writes the file. What the actions claim comes from their changes at providers if there were any, and otherwise from their words. */
-function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: WrittenOwnService): EffectsFile {
+function fileOf(
+  sketch: Sketch,
+  { services, effects, guessed }: GuessedProviders,
+  serve: WrittenOwnService,
+): EffectsFile {
   const { templates, flow, changes, samples, matchers } = sketch;
   const hasProviderChanges = [...changes.values()].flat().length > 0;
-  const claims = hasProviderChanges ? claimsBy(flow, changes) : claimsByWords(flow, Object.keys(effects)[0]);
+  const claims = hasProviderChanges
+    ? claimsByProviderChanges(flow, changes)
+    : claimsByWords(flow, Object.keys(effects)[0]);
   const claimed = [...new Set([...claims.values()].flatMap((each) => [...each.keys()]))];
   const found = claimed
     .filter((name) => !MAILS.test(name) || !hasProviderChanges)
@@ -125,21 +139,21 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
       env: { ...Object.fromEntries(secrets), ...env },
     };
   };
-  const run: Runner = (members, open) => learner.runUntilStable(() => withSettings(members), { open });
+  const run: DraftRunner = (members, open) => learner.runUntilStable(() => withSettings(members), { open });
   let isUp = false;
   /** The probes bypass the learner, since what such requests make the server call says nothing about its providers. */
   const lookForHook = (folders: readonly string[], ends: readonly string[]) =>
-    tryWork(
+    whySessionWorkFails(
       (members, open) => runDraft(options, withSettings(members), { open }),
       {},
       async (session) => {
         isUp = true;
-        hook ??= await probe(session, folders, ends);
+        hook ??= await probeForWebhookPath(session, folders, ends);
       },
     );
   if (isRun) {
     const names = [...Object.keys(learner.providers.services), ...PAYMENT_PRESETS];
-    const why = await lookForHook(['', '/api'], [...(options.recording?.hooks ?? []), ...usualHooks(names)]);
+    const why = await lookForHook(['', '/api'], [...(options.recording?.hooks ?? []), ...usualWebhookPaths(names)]);
     if (!isUp && !/tried to reach|does not name/.test(`${why}`))
       return refused(
         '',
@@ -151,9 +165,9 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
     options.recording === undefined ? await recordClient(run, commandOf(options)) : parsed(options.recording);
   if (!recording.ok) return recording;
   if (isRun && hook === undefined)
-    await lookForHook(foldersOf(recording.value), usualHooks(Object.keys(learner.providers.services)));
+    await lookForHook(pathPrefixesOf(recording.value), usualWebhookPaths(Object.keys(learner.providers.services)));
   const sketch = isRun
-    ? await rehearsed(run, recording.value, { serve })
+    ? await sketchProvenByReplay(run, recording.value, { serve })
     : sketchOf(recording.value, 'orders and users', { serve });
   if (sketch.flow.actions.length === 0)
     return refused('', sketch.doubts.join('; '), 'Record a whole order, from the login to the payment.');

@@ -10,12 +10,24 @@ import type { EffectsFile } from '../../../conformance/harness/effects-file/syst
 import { isObject, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { RunSummary } from '../search/run.ts';
-import { driverOfWork, type Rehearsal, rehearse, type Work, watch } from './draft-runs.ts';
+import {
+  driverOfWork,
+  type ReplayFindings,
+  recordThroughProxy,
+  replayRequests,
+  type SessionWork,
+} from './draft-runs.ts';
 import type { Recording } from './exchange.ts';
-import { type Claims, type Flow, flowOf, isAboutResource, pathTo, stepOf, writtenFlow } from './flow.ts';
-import { type Given, OWN_NAMES, type OwnNames, type Templates, templatesOf } from './templates.ts';
+import { type Claims, type Flow, flowOf, isAboutResource, requestsUpTo, stepOf, writtenFlow } from './flow.ts';
+import {
+  NAME_REPLACEMENT_LEVELS,
+  type NameReplacementLevel,
+  type Templates,
+  templatesOf,
+  type UserWrittenFields,
+} from './templates.ts';
 
-export interface Sketch extends Rehearsal {
+export interface Sketch extends ReplayFindings {
   readonly templates: Templates;
   readonly flow: Flow;
   /** Why the draft may not do what the client did. */
@@ -23,19 +35,22 @@ export interface Sketch extends Rehearsal {
 }
 
 /** Runs the server once, under a file that has these fields too. `open` makes the driver of the run. */
-export type Runner = (
+export type DraftRunner = (
   members: Partial<EffectsFile>,
   open: ReturnType<typeof driverOfWork>,
 ) => Promise<RunSummary | undefined>;
 
 /** Does the work in one run. Returns why it could not be done, or null if it could. */
-export const tryWork = async (run: Runner, members: Partial<EffectsFile>, work: Work): Promise<string | null> =>
-  ((await run(members, driverOfWork(work))) ?? { unjudged: 'it was interrupted' }).unjudged;
+export const whySessionWorkFails = async (
+  run: DraftRunner,
+  members: Partial<EffectsFile>,
+  work: SessionWork,
+): Promise<string | null> => ((await run(members, driverOfWork(work))) ?? { unjudged: 'it was interrupted' }).unjudged;
 
-export async function recordClient(run: Runner, command: string): Promise<Parsed<Recording>> {
+export async function recordClient(run: DraftRunner, command: string): Promise<Parsed<Recording>> {
   let recording: Recording | undefined;
-  const why = await tryWork(run, {}, async (session) => {
-    recording = { exchanges: await watch(session, command), notes: [], order: session.context.order };
+  const why = await whySessionWorkFails(run, {}, async (session) => {
+    recording = { exchanges: await recordThroughProxy(session, command), notes: [], order: session.context.order };
   });
   const remedy =
     'The client must send its requests to the URL in the variable BASE_URL, start no server of its own, and exit with 0.';
@@ -69,7 +84,7 @@ function doubtsAbout(flow: Flow): readonly string[] {
 }
 
 /** Makes a sketch without running the server, so the recording's own responses are all that is known. */
-export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sketch {
+export function sketchOf(recording: Recording, own: NameReplacementLevel, file: UserWrittenFields): Sketch {
   const templates = templatesOf(recording, own, file);
   const flow = flowOf(templates.all, new Map());
   const samples = readsOf(flow).map(({ template, after }) => ({
@@ -84,9 +99,13 @@ export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sket
  * Sends each action, with all before it, to a new server. If one fails, it tries again with fewer of the client's names replaced by `{order}`
  * (`NAME_REPLACEMENT_LEVELS`).
  */
-export async function rehearsed(run: Runner, recording: Recording, file: Given): Promise<Sketch> {
+export async function sketchProvenByReplay(
+  run: DraftRunner,
+  recording: Recording,
+  file: UserWrittenFields,
+): Promise<Sketch> {
   const sketches: Sketch[] = [];
-  for (const own of OWN_NAMES) {
+  for (const own of NAME_REPLACEMENT_LEVELS) {
     const { templates, flow } = sketchOf(recording, own, file);
     const writtenIn = ({ all }: Templates) => all.map(({ written }) => written);
     if (sketches.some((each) => isDeepStrictEqual(writtenIn(each.templates), writtenIn(templates)))) continue;
@@ -94,12 +113,14 @@ export async function rehearsed(run: Runner, recording: Recording, file: Given):
     const reads = [
       ...new Map(readsOf(flow).map(({ template }) => [JSON.stringify(template.written), template])).values(),
     ];
-    const found: Rehearsal = { changes: new Map(), matchers: new Map(), samples: [] };
+    const found: ReplayFindings = { changes: new Map(), matchers: new Map(), samples: [] };
     const failures = new Set<string>();
     for (const last of flow.actions.filter((action) => !flow.actions.some(({ after }) => after.includes(action)))) {
-      const path = pathTo(flow, last);
+      const path = requestsUpTo(flow, last);
       const members = { key, keyForm, env: secrets, given: path.map(stepOf) };
-      const why = await tryWork(run, members, (session) => rehearse(session, path, reads.slice(0, MAX_READS), found));
+      const why = await whySessionWorkFails(run, members, (session) =>
+        replayRequests(session, path, reads.slice(0, MAX_READS), found),
+      );
       if (why !== null) failures.add(`when the harness sent the requests by itself, ${why}`);
     }
     /** A step that has turned out to have an effect is an action. */
@@ -115,7 +136,7 @@ export async function rehearsed(run: Runner, recording: Recording, file: Given):
 export function fileFieldsOf(
   { templates: { key, keyForm }, flow }: Sketch,
   claims: Claims,
-  file: Pick<Given, 'serve'> & Pick<EffectsFile, 'books'>,
+  file: Pick<UserWrittenFields, 'serve'> & Pick<EffectsFile, 'books'>,
 ) {
   const [first, ...others] = flow.actions.map(({ template }) => template.written.headers ?? {});
   const common = Object.entries(first ?? {}).filter(

@@ -4,9 +4,9 @@
  */
 import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
-import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
+import { isObject, parseUntrustedJson, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 import { readDocument } from '../../../model/files/document.ts';
-import { textOf } from '../../../model/files/encoding.ts';
+import { decodeTextFile } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, refused } from '../../../model/input.ts';
 import type { Recording } from './exchange.ts';
 import { harRecording } from './har.ts';
@@ -21,7 +21,7 @@ function leniently(text: string): unknown {
   const yaml: typeof Yaml = createRequire(import.meta.url)('yaml');
   if (!/\b(openapi|swagger)["']?\s*:/.test(text)) return undefined;
   try {
-    return jsonIn(JSON.stringify(yaml.parse(text, { merge: true, uniqueKeys: false, logLevel: 'error' })));
+    return parseUntrustedJson(JSON.stringify(yaml.parse(text, { merge: true, uniqueKeys: false, logLevel: 'error' })));
   } catch {
     return undefined;
   }
@@ -30,7 +30,7 @@ function leniently(text: string): unknown {
 /** `host` chooses the host of a HAR file whose requests count. Without it, `har.ts` guesses one. */
 export function recordingIn(bytes: Uint8Array, host: string | undefined): Parsed<Recording> {
   const read = (value: unknown): Parsed<Recording> => {
-    const entries = pointedAt(value, '/log/entries');
+    const entries = valueAtJsonPointer(value, '/log/entries');
     if (Array.isArray(entries)) return harRecording(entries, host);
     if (isObject(value) && (value.openapi ?? value.swagger) !== undefined) return openApiRecording(value);
     return refused(
@@ -39,8 +39,8 @@ export function recordingIn(bytes: Uint8Array, host: string | undefined): Parsed
       'See docs/extras/effects/double-charge.md.',
     );
   };
-  const text = textOf(bytes, LIMITS.failureBytes);
-  const value = text.ok ? (jsonIn(text.value) ?? leniently(text.value)) : undefined;
+  const text = decodeTextFile(bytes, LIMITS.failureBytes);
+  const value = text.ok ? (parseUntrustedJson(text.value) ?? leniently(text.value)) : undefined;
   const found = value === undefined ? undefined : read(value);
   /** The strict reader says where a file is damaged, and what it is if it is of another kind. */
   return found?.ok === true

@@ -10,16 +10,37 @@ import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction } from '../../../conformance/harness/effects-file/flow-schema.ts';
 import type { EffectsFile, WrittenOwnService } from '../../../conformance/harness/effects-file/system-schema.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
-import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
+import { isObject, parseUntrustedJson, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 import type { ServerResponseData } from '../drivers/client.ts';
 import { type RecordedExchange, type Recording, shortListOf } from './exchange.ts';
-import { AUTOMATIC, DIGEST, HIDDEN, ID, ORDER, PERSON, SECRET, SIGNATURE, USUAL_TYPE, UUID } from './fields.ts';
-import { credentialsIn, isHarmless, isLogin, PASSWORD } from './logins.ts';
+import {
+  AUTOMATIC_HEADER,
+  DIGEST,
+  ID,
+  ORDER,
+  PERSON,
+  SECRET,
+  SECRET_LOOKING_VALUE,
+  SIGNATURE,
+  USUAL_CONTENT_TYPE,
+  UUID,
+} from './fields.ts';
+import { credentialsIn, isLogin, isPublicLoginField, PASSWORD } from './logins.ts';
 import { madeUpFor } from './personal-data.ts';
-import { Places } from './places.ts';
-import { Substrings } from './text-index.ts';
-import { isDistinctive, Names, Responses, type Value, Values } from './values.ts';
-import { isLookUp, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS, ROW_ID, WARES, wordOf } from './words.ts';
+import { ValuePlacesInResponse } from './places.ts';
+import { SubstringIndex } from './text-index.ts';
+import { isUnlikelyByChance, type PlaceholderValue, PlaceholderValues, ResponseIndex, UniqueNames } from './values.ts';
+import {
+  isLookUp,
+  LOGS_IN,
+  lastWord,
+  nounOf,
+  PRODUCT_WORDS,
+  REGISTERS,
+  RETURN_PAGE_WORDS,
+  ROW_ID,
+  wordOf,
+} from './words.ts';
 
 export interface Template {
   /** The request as the effects file has it. */
@@ -34,15 +55,15 @@ export interface Template {
   readonly isNamed: boolean;
   readonly hasEffect: boolean;
   readonly answer: ServerResponseData;
-  readonly places: Places;
+  readonly places: ValuePlacesInResponse;
   /** The number of the client's session in which the request was sent. */
   readonly session: number;
   readonly hasKey: boolean;
   /** Why the harness cannot send the request as the client did. */
   readonly flaws: readonly string[];
   /** The values that the request sends. `gives` has those that later requests take from its response. */
-  readonly uses: ReadonlySet<Value>;
-  readonly gives: Value[];
+  readonly uses: ReadonlySet<PlaceholderValue>;
+  readonly gives: PlaceholderValue[];
 }
 
 export interface Templates extends Pick<EffectsFile, 'key' | 'keyForm'> {
@@ -56,8 +77,8 @@ export interface Templates extends Pick<EffectsFile, 'key' | 'keyForm'> {
  * The choices of which names become `{order}`, beside those that surely are the client's own. They are tried in this order, since the server may accept only
  * names that it knows already.
  */
-export const OWN_NAMES = ['orders and users', 'orders', 'none'] as const;
-export type OwnNames = (typeof OWN_NAMES)[number];
+export const NAME_REPLACEMENT_LEVELS = ['orders and users', 'orders', 'none'] as const;
+export type NameReplacementLevel = (typeof NAME_REPLACEMENT_LEVELS)[number];
 
 const CREATED = 201;
 const MADE_UP_PASSWORD = 'Made-up-passw0rd!';
@@ -67,16 +88,16 @@ function decoded(text: string): string {
 }
 
 /** What the file says already. */
-export type Given = Pick<EffectsFile, 'actions'> & { readonly serve?: WrittenOwnService };
+export type UserWrittenFields = Pick<EffectsFile, 'actions'> & { readonly serve?: WrittenOwnService };
 
-export function templatesOf(recording: Recording, own: OwnNames, file: Given): Templates {
+export function templatesOf(recording: Recording, own: NameReplacementLevel, file: UserWrittenFields): Templates {
   /** A first pass finds the origins of which one request uses two values. A transfer names two accounts, which must then stay two. */
   const distinctOrigins = new Generalizer(recording, own, file, []).all.flatMap(({ uses }) =>
     [...uses].map(({ origin }) => origin).filter((origin, index, all) => all.indexOf(origin) < index),
   );
   const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, file, distinctOrigins);
   /** What was kept only for a page that the client looked at is not needed. */
-  const needed = new Set<Value>();
+  const needed = new Set<PlaceholderValue>();
   for (const { isWrite, hasEffect, uses, gives } of all.toReversed()) {
     gives.splice(0, gives.length, ...gives.filter((value) => needed.has(value)));
     if (isWrite || hasEffect || gives.length > 0 || [...uses].some(({ namesResource }) => namesResource))
@@ -91,17 +112,17 @@ class Generalizer {
   readonly notes: string[] = [];
   key: string | undefined;
   keyForm: EffectsFile['keyForm'];
-  private readonly values: Values;
-  private readonly responses = new Responses<Template>();
+  private readonly values: PlaceholderValues;
+  private readonly responses = new ResponseIndex<Template>();
   private readonly variables = new Map<string, string>();
-  private readonly variableNames = new Names();
+  private readonly variableNames = new UniqueNames();
   /** The fields whose values were made up. Undefined if the recording has no personal data. */
   private readonly personalFields: string[] | undefined;
   /** The values that the client has sent as they are. A response that has such a value only echoes it. */
   private readonly literals = new Set<string>();
-  private readonly credentialIndex: Substrings;
+  private readonly credentialIndex: SubstringIndex;
   private readonly order: string | undefined;
-  private readonly ownNames: OwnNames;
+  private readonly ownNames: NameReplacementLevel;
   private readonly server: WrittenOwnService;
   private readonly named: readonly string[];
   private hasWritten = false;
@@ -110,22 +131,22 @@ class Generalizer {
     word: '',
     isLogin: false,
     hasPassword: false,
-    uses: new Set<Value>(),
+    uses: new Set<PlaceholderValue>(),
     flaws: [] as string[],
     hasKey: false,
   };
 
   constructor(
     { exchanges, order, mayBePersonal }: Recording,
-    own: OwnNames,
-    { serve = {}, actions = {} }: Given,
+    own: NameReplacementLevel,
+    { serve = {}, actions = {} }: UserWrittenFields,
     distinctOrigins: readonly string[],
   ) {
     [this.order, this.ownNames, this.server] = [order, own, serve];
-    this.values = new Values(distinctOrigins);
+    this.values = new PlaceholderValues(distinctOrigins);
     this.personalFields = mayBePersonal ? [] : undefined;
     this.named = Object.keys(actions);
-    this.credentialIndex = new Substrings(credentialsIn(exchanges));
+    this.credentialIndex = new SubstringIndex(credentialsIn(exchanges));
     const failed = exchanges.map((exchange) => this.add(exchange)).filter((word) => word !== undefined);
     if (failed.length > 0)
       this.notes.push(`left out (${failed.length}): writes that got no success: ${shortListOf(failed)}`);
@@ -138,20 +159,20 @@ class Generalizer {
     const { request, answer, isFirst, hasEffect = false } = exchange;
     const { method, url, headers } = request;
     const [path = '', search = ''] = url.split(/\?(.*)/s);
-    const json = jsonIn(request.body.toString());
-    const query = pointedAt(json, '/query');
+    const json = parseUntrustedJson(request.body.toString());
+    const query = valueAtJsonPointer(json, '/query');
     const field = typeof query === 'string' ? /^[^{]*\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(query)?.[1] : undefined;
     const writes = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
     const isTaken = (text: string) =>
       this.values.withText(text).length > 0 || this.credentialIndex.within(text).includes(text);
     const parts = path.split(/;[^/]*|\//);
-    const plain = parts.filter((each) => !isDistinctive(each) && !isTaken(each));
+    const plain = parts.filter((each) => !isUnlikelyByChance(each) && !isTaken(each));
     const last = lastWord(plain.join('/').replace(/\.\w+$/, ''));
     const hasId = parts.some((each) => each !== '' && (!plain.includes(each) || /^\d+$/.test(each)));
     const word = field ?? wordOf({ method, last, hasId }, json);
     const isNamed = writes && this.named.includes(word);
-    const isWrite = writes || RETURNS.test(word);
-    const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;
+    const isWrite = writes || RETURN_PAGE_WORDS.test(word);
+    const hasErrors = field !== undefined && valueAtJsonPointer(answer.json, '/errors/0') !== undefined;
     if ((answer.status ?? 500) >= 400 || answer.status === 307 || answer.status === 308 || hasErrors)
       return isWrite ? word : undefined;
     const logsIn = isLogin(exchange, word, writes, this.credentialIndex.within(answer.text), !this.hasWritten);
@@ -178,7 +199,7 @@ class Generalizer {
     const isNew =
       isFirst === true || isAgain || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
     const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
-    const places = new Places(answer, this.credentialIndex);
+    const places = new ValuePlacesInResponse(answer, this.credentialIndex);
     const isLookup = method === 'POST' && writes && answer.status !== CREATED && isLookUp(word);
     const template = {
       ...this.current,
@@ -208,7 +229,7 @@ class Generalizer {
 
   /** No placeholder is filled in under `graphql`, so a query with a value in its text is sent as a plain body. */
   private graphqlOf(query: string, json: unknown): Template['written'] {
-    const variables = this.generalized(pointedAt(json, '/variables') ?? undefined, '');
+    const variables = this.generalized(valueAtJsonPointer(json, '/variables') ?? undefined, '');
     const spaced = query.replace(/\{(\w+)\}/g, '{ $1 }');
     let field = '';
     const text = spaced.replace(
@@ -228,14 +249,19 @@ class Generalizer {
     const own = Object.entries(headers).flatMap(([name, given]) => {
       if (given === undefined) return [];
       const value = String(given);
-      if (AUTOMATIC.test(name) || fixed.includes(name) || !/^[\w-]+$/.test(name) || this.isKey(`header:${name}`, value))
+      if (
+        AUTOMATIC_HEADER.test(name) ||
+        fixed.includes(name) ||
+        !/^[\w-]+$/.test(name) ||
+        this.isKey(`header:${name}`, value)
+      )
         return [];
       if (name === 'origin')
         return value.endsWith(`//${headers.host}`)
           ? [[name, `http://localhost:${typeof this.server.port === 'number' ? this.server.port : '{port}'}`]]
           : [];
       if (name === 'accept') return /^application\/[\w.+-]*json/.test(value) ? [[name, value]] : [];
-      if (name === 'content-type') return USUAL_TYPE.test(value) ? [] : [[name, value]];
+      if (name === 'content-type') return USUAL_CONTENT_TYPE.test(value) ? [] : [[name, value]];
       if (this.server.sign !== undefined && (SIGNATURE.test(name) || name.startsWith('webhook-'))) return [];
       return [[name, this.headerOf(name, value)]];
     });
@@ -250,7 +276,9 @@ class Generalizer {
     const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
     const plain = String(this.scalar(rest, name, this.current.isLogin && !/version|agent|requested-with/.test(name)));
     const template =
-      plain === rest && isDistinctive(rest) && !/version|agent/.test(name) ? this.use(this.secret(rest, name)) : plain;
+      plain === rest && isUnlikelyByChance(rest) && !/version|agent/.test(name)
+        ? this.use(this.secret(rest, name))
+        : plain;
     const before = this.all.findLast(({ written }) => written.headers?.[name])?.written.headers?.[name];
     const isComputed =
       (before?.startsWith('{env.') === true && before !== template) || (DIGEST.test(rest) && !name.endsWith('key'));
@@ -302,8 +330,10 @@ class Generalizer {
     const text = String(value);
     if (text === '') return text;
     const isName = field.startsWith('/') || ID.test(field) || ORDER.test(nounOf(field));
-    const isClear = isDistinctive(text) || isName || /\D../.test(text);
-    const known = this.values.withText(text).find((each) => (each.keep === undefined ? isClear : isDistinctive(text)));
+    const isClear = isUnlikelyByChance(text) || isName || /\D../.test(text);
+    const known = this.values
+      .withText(text)
+      .find((each) => (each.keep === undefined ? isClear : isUnlikelyByChance(text)));
     const found = known ?? this.kept(text, field, isName) ?? this.own(value, field) ?? this.personal(text, field, path);
     const keepsType = typeof value === 'number' && found?.origin.startsWith('personal') === true;
     if (found !== undefined) return keepsType ? Number(found.placeholder) || 0 : this.use(found);
@@ -311,16 +341,17 @@ class Generalizer {
     const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
     if (SIGNATURE.test(field)) this.current.flaws.push(`its ${field} looks like a signature`);
     const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
-    const isRowId = ROW_ID.test(text) && ((ID.test(field) && /ids?$/i.test(field)) || WARES.test(field));
+    const isRowId = ROW_ID.test(text) && ((ID.test(field) && /ids?$/i.test(field)) || PRODUCT_WORDS.test(field));
     const isCredential =
-      (isOfLogin && !field.startsWith('/') && !isHarmless(field, text)) || this.credentialIndex.within(rest).length > 0;
-    if (isNamed || isCredential || (!isRowId && HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, ''))))
+      (isOfLogin && !field.startsWith('/') && !isPublicLoginField(field, text)) ||
+      this.credentialIndex.within(rest).length > 0;
+    if (isNamed || isCredential || (!isRowId && SECRET_LOOKING_VALUE.test(rest.replace(/[\w"]*[=:]\{/g, ''))))
       return this.use(this.secret(text, field));
     this.literals.add(text);
     return parts.length === 0 ? value : rest;
   }
 
-  private use(value: Value): string {
+  private use(value: PlaceholderValue): string {
     this.current.uses.add(value);
     return value.placeholder;
   }
@@ -329,9 +360,9 @@ class Generalizer {
    * Finds an earlier response that gave the text, and keeps the value from there. A short value, such as a row number, counts only where the words around it
    * speak of the same kind of resource.
    */
-  private kept(text: string, field: string, isName: boolean): Value | undefined {
-    const isSure = isDistinctive(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
-    if (!isSure && (!isName || isDistinctive(text))) return undefined;
+  private kept(text: string, field: string, isName: boolean): PlaceholderValue | undefined {
+    const isSure = isUnlikelyByChance(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
+    if (!isSure && (!isName || isUnlikelyByChance(text))) return undefined;
     const noun = nounOf(field.replace(/^\/|^x-/, '')).replace(/^id$/, '');
     for (const template of this.responses.mayHave(text)) {
       const { word, written, places, isWrite, gives } = template;
@@ -355,7 +386,7 @@ class Generalizer {
   }
 
   /** Recognizes a name that the client has chosen for its order or its user, and bases it on `{order}`. A new user's password is made up. */
-  private own(value: string | number, field: string): Value | undefined {
+  private own(value: string | number, field: string): PlaceholderValue | undefined {
     const [text, noun, { word }] = [String(value), nounOf(field.replace('/', '')), this.current];
     const isRegistering = REGISTERS.test(word);
     if (PASSWORD.test(field) && isRegistering)
@@ -381,16 +412,16 @@ class Generalizer {
   }
 
   /** Replaces personal data by a made-up value. A login needs the real value, so there it becomes a variable. */
-  private personal(text: string, field: string, path: string): Value | undefined {
+  private personal(text: string, field: string, path: string): PlaceholderValue | undefined {
     const placeholder = this.personalFields && madeUpFor(field.startsWith('/') ? '' : path, text);
     if (placeholder === undefined || SECRET.test(field) || PASSWORD.test(field)) return undefined;
     if (this.current.isLogin && !REGISTERS.test(this.current.word)) return this.secret(text, field);
-    if (placeholder.length > 20 && HIDDEN.test(text)) return this.secret(text, field);
+    if (placeholder.length > 20 && SECRET_LOOKING_VALUE.test(text)) return this.secret(text, field);
     this.personalFields?.push(field.replace(/^\//, ''));
     return this.values.add(text, `personal ${placeholder}`, () => ({ placeholder, namesResource: false }));
   }
 
-  private secret(text: string, field: string): Value {
+  private secret(text: string, field: string): PlaceholderValue {
     const base =
       `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_') || 'secret'}`.toUpperCase();
     const name = this.variables.get(text) ?? this.variableNames.take(base.replace(/\W/g, '_')).replace('-', '_');

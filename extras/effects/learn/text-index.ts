@@ -11,7 +11,7 @@ export function appendUnder<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: 
 }
 
 /** Finds which of many short texts occur in another one. */
-export class Substrings {
+export class SubstringIndex {
   private readonly ranks = new Map<string, number>();
   private readonly lengths = new Set<number>();
 

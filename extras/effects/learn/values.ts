@@ -2,12 +2,12 @@
  * Keeps for `templates.ts` the values of a recording that have become placeholders, such as the id "c_81f3" that became `{cart}`. It also hands out the names
  * of placeholders, and finds the earlier responses that may have given a value.
  */
-import { BUILT_IN } from '../../../conformance/harness/effects-file/spec.ts';
-import type { Places } from './places.ts';
-import { appendUnder, Substrings, WordIndex } from './text-index.ts';
+import { BUILT_IN_PLACEHOLDERS } from '../../../conformance/harness/effects-file/spec.ts';
+import type { ValuePlacesInResponse } from './places.ts';
+import { appendUnder, SubstringIndex, WordIndex } from './text-index.ts';
 import { freeName } from './words.ts';
 
-export interface Value {
+export interface PlaceholderValue {
   readonly text: string;
   readonly placeholder: string;
   /**
@@ -21,24 +21,24 @@ export interface Value {
   readonly keep?: Readonly<Record<string, string>>;
 }
 
-export type Meaning = Omit<Value, 'text' | 'origin'>;
+export type Meaning = Omit<PlaceholderValue, 'text' | 'origin'>;
 
 /**
  * Whether the text is unlikely to be in two places by chance: a mix of six or more letters and digits, a long number, or a long string that is no plain word. A
  * date never counts.
  */
-export const isDistinctive = (text: string): boolean =>
+export const isUnlikelyByChance = (text: string): boolean =>
   /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^(?![a-z_-]+$)\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
 
 /** Whether the value is replaced also where it is only a part of a text. */
-const isReplacedInTexts = ({ text, origin }: Value): boolean =>
-  text.length >= 6 && (isDistinctive(text) || /^(secret|personal) /.test(origin));
+const isReplacedInTexts = ({ text, origin }: PlaceholderValue): boolean =>
+  text.length >= 6 && (isUnlikelyByChance(text) || /^(secret|personal) /.test(origin));
 
-export class Values {
-  private readonly byText = new Map<string, Value[]>();
-  private readonly byOrigin = new Map<string, Value[]>();
-  private readonly replacedInTexts = new Substrings();
-  private readonly names = new Names([...BUILT_IN, 'id']);
+export class PlaceholderValues {
+  private readonly byText = new Map<string, PlaceholderValue[]>();
+  private readonly byOrigin = new Map<string, PlaceholderValue[]>();
+  private readonly replacedInTexts = new SubstringIndex();
+  private readonly names = new UniqueNames([...BUILT_IN_PLACEHOLDERS, 'id']);
   private readonly distinctOrigins: ReadonlySet<string>;
 
   /** The values of the origins in `distinctOrigins` each have a placeholder of their own. */
@@ -46,7 +46,7 @@ export class Values {
     this.distinctOrigins = new Set(distinctOrigins);
   }
 
-  withText(text: string): readonly Value[] {
+  withText(text: string): readonly PlaceholderValue[] {
     return this.byText.get(text) ?? [];
   }
 
@@ -54,7 +54,7 @@ export class Values {
     return this.byOrigin.get(origin)?.length ?? 0;
   }
 
-  within(whole: string): readonly Value[] {
+  within(whole: string): readonly PlaceholderValue[] {
     return this.replacedInTexts.within(whole).flatMap((text) => this.withText(text).filter(isReplacedInTexts));
   }
 
@@ -64,7 +64,7 @@ export class Values {
   }
 
   /** Records a value. `meaning` is called only if the value needs a placeholder of its own. */
-  add(text: string, origin: string, meaning: () => Meaning): Value {
+  add(text: string, origin: string, meaning: () => Meaning): PlaceholderValue {
     const same = this.withText(text).find((each) => each.origin === origin);
     if (same !== undefined) return same;
     const sameOriginValue = this.distinctOrigins.has(origin) ? undefined : this.byOrigin.get(origin)?.[0];
@@ -77,7 +77,7 @@ export class Values {
 }
 
 /** Hands out names that an effects file allows, each once: `cart`, `cart-2`, and so on. */
-export class Names {
+export class UniqueNames {
   private readonly taken: Set<string>;
   private readonly counts = new Map<string, number>();
 
@@ -100,7 +100,7 @@ export class Names {
 const LATEST_RESPONSES = 8;
 
 /** The responses so far, each with its request. */
-export class Responses<Request extends { readonly places: Places }> {
+export class ResponseIndex<Request extends { readonly places: ValuePlacesInResponse }> {
   private readonly all: Request[] = [];
   private readonly index = new WordIndex<Request>();
 

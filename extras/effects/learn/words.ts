@@ -3,7 +3,7 @@
  * *word*, which is usually the last word of its path: `capture` commits a hold, `void` aborts one, and `refund` undoes an effect. A change of a pattern changes
  * the drafts, and the actions that are derived for every file with a `client`.
  */
-import { leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { leavesOf, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 
 export const COMMITS = /capture|commit|confirm|settle|consume(?!r)/i;
 export const ABORTS = /cancel|void|abort|release|roll.?back|unfreeze/i;
@@ -11,7 +11,7 @@ export const UNDOES = /refund|revers|revoke|undo|delete|remove|unbook|restock/i;
 export const READS = /^(get|list|read|find|search|lookup|check(?!out))|token$|login$|search$|completions$/i;
 
 /** The field of a response that wraps its resource, as in `{ "data": { "id": … } }`. */
-export const ENVELOPE = /^(data|result|payload|response|body|attributes)$/i;
+export const WRAPPER_FIELD = /^(data|result|payload|response|body|attributes)$/i;
 
 /** Requests that move money, and those that take anything else which is scarce. */
 export const PAYS =
@@ -26,22 +26,23 @@ export const MAILS = /mail|message|send|notif|sms|receipt/i;
 export const LOGS_IN = /log.?[io]n|sign.?in|authenticate|^(auth|sessions?|(access.?)?tokens?)$/i;
 export const REGISTERS = /register|sign.?up|^(create)?(users?|customers?|accounts?)$/i;
 /** The page to which a provider sends the customer back. Its GET may complete the order. */
-export const RETURNS = /^(success|return|callback|complete)$/i;
+export const RETURN_PAGE_WORDS = /^(success|return|callback|complete)$/i;
 export const WEBHOOK = /hook|\bipn\b/i;
 
-export const WARES = /product|item|sku|variant|categor/i;
+export const PRODUCT_WORDS = /product|item|sku|variant|categor/i;
 /** The ids that databases make: an ObjectId, a ULID or a CUID. */
 export const ROW_ID = /^([\da-f]{24}|[0-7][\dA-HJKMNP-TV-Z]{25}|c[\da-z]{24})$/;
 
 /** These words are states of an effect that is applied. */
-export const STANDS = /^(paid|succe|captured|charged|complete|confirmed|settled|booked|reserved|done|true)/i;
+export const APPLIED_STATE_WORDS =
+  /^(paid|succe|captured|charged|complete|confirmed|settled|booked|reserved|done|true)/i;
 
 /** Returns the last segment of a path that is no id. */
 export const lastWord = (path: string): string =>
   path.split('/').findLast((word) => /^[A-Za-z]/.test(word)) ?? 'effect';
 
 /** `create_intent` and `captureIntent` are about an `intent`. */
-export const objectOf = (word: string): string =>
+export const nounAfterVerb = (word: string): string =>
   word.replace(/^(create|new|capture|confirm|cancel|void|refund|get)([_-]|(?=[A-Z]))/, '');
 
 export const singular = (word: string): string => word.replace(/ies$/, 'y').replace(/(?<!s)s$/, '');
@@ -123,7 +124,7 @@ export function isActionInBody(endpoint: Endpoint, field: string, value: unknown
 export function wordOf(endpoint: Endpoint, json: unknown): string {
   const { method, last } = endpoint;
   const said = ['/action', '/status', '/state']
-    .map((at) => pointedAt(json, at))
+    .map((at) => valueAtJsonPointer(json, at))
     .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
   if (method === 'DELETE') return `delete-${last}`;
   const updates = method === 'PUT' || method === 'PATCH';

@@ -10,9 +10,9 @@
  * one place for one order.
  */
 
-import { allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { faultsNotExcluded, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { BLANK_CALL, type CallEvent, type Phase } from '../../../conformance/harness/events/events.ts';
-import { execute } from '../../../conformance/harness/search/executor.ts';
+import { executeFault } from '../../../conformance/harness/search/executor.ts';
 import {
   type CallFault,
   MESSAGE_FAULTS,
@@ -21,7 +21,7 @@ import {
 } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
-import type { DelayKind, Time } from '../clock/time.ts';
+import type { DelayKind, TimePassesInjector } from '../clock/time.ts';
 import type { OutageLimits } from '../file/outages.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { InterceptedMessage, PendingMessage, Transport } from './message.ts';
@@ -31,7 +31,7 @@ interface FaultPathContext {
   readonly spec: Spec;
   readonly signal: AbortSignal;
   readonly scheduler: Scheduler;
-  readonly time: Time | undefined;
+  readonly time: TimePassesInjector | undefined;
   /** Is set during background work and the file's `recover` command, for which no request waits. */
   readonly phase: Phase | undefined;
   readonly faults: {
@@ -71,7 +71,7 @@ const isSlow = ({ delay, kills }: CallFault): boolean => delay !== undefined && 
 
 export class FaultPath {
   /** The places at which the program retried until their outage had reached one of its limits. */
-  readonly outlasted = new Set<string>();
+  readonly placesRetriedToOutageLimit = new Set<string>();
   private readonly run: FaultPathContext;
   private readonly outages = new Map<string, Outage>();
   /** For each message that is still on its way, the function that lets it arrive. */
@@ -106,16 +106,16 @@ export class FaultPath {
     const sent = this.eventOf(message);
     const jumpMsBefore = run.time?.jumpMs;
     if (message.mayBeHeld) await run.meet(message);
-    const wait = waits && run.time?.at(place, waits, effect);
+    const wait = waits && run.time?.offerDelay(place, waits, effect);
     if (wait === 'a slow request' || wait === 'a slow delivery') await run.time?.hold(label, isGone);
     /** A call whose caller has given up while time passed would come `late`, which the file may rule out. */
     const isLate = message.isCall === true && run.time?.jumpMs !== jumpMsBefore && isGone();
-    if (isLate && allowed(['late'], run.spec, effect).length === 0) return undefined;
+    if (isLate && faultsNotExcluded(['late'], run.spec, effect).length === 0) return undefined;
 
     const admitted = message.admit(wait);
     if (admitted === undefined) return undefined;
     const { facts, isSpared = false } = admitted;
-    const faults = allowed(admitted.faults, run.spec, effect);
+    const faults = faultsNotExcluded(admitted.faults, run.spec, effect);
     const fault = isSpared ? null : this.faultFor(message, { ...sent, ...facts }, faults);
     const exposure = { point: isSpared ? undefined : run.faults.latestId(place), isExcluded: faults.length === 0 };
     const event: CallEvent = { ...sent, ...facts, place, fault, exposure, ...(fault && { outcome: 'unknown' }) };
@@ -153,7 +153,7 @@ export class FaultPath {
     const { place } = message;
     const outage = this.outages.get(`${place} ${order}`);
     const lasts = outage !== undefined && ++outage.tries <= outage.mostTries && run.now() < outage.until;
-    if (outage !== undefined && !lasts) this.outlasted.add(place);
+    if (outage !== undefined && !lasts) this.placesRetriedToOutageLimit.add(place);
     run.faults.noticeCaller(message);
     const due = run.faults.offer(place, lasts ? [] : faults);
     if (due !== undefined && MESSAGE_FAULTS[due].lasts === true) this.beginOutage(place, order, due, isOfWorker);
@@ -176,9 +176,9 @@ export class FaultPath {
     const carryOut = async () => {
       await transport.carryOut(faultSteps.effect, isLost ? 'lost' : arrivingReply);
       if (wait === 'a slow reply') await run.time?.hold(`the reply to ${label}`, isGone);
-      if (wait === 'downtime') await run.time?.crash(() => transport.answer('none'), caller);
+      if (wait === 'downtime') await run.time?.killAndKeepDown(() => transport.answer('none'), caller);
     };
-    return execute(faultSteps, {
+    return executeFault(faultSteps, {
       wait: () =>
         run.scheduler.hold(
           isSlow(faultSteps)

@@ -43,10 +43,10 @@ export interface InterceptedMessage extends PendingMessage {
    * Says which faults the message can get. It is called after any pause, since a rival may have changed what the message means. Undefined drops the
    * message.
    */
-  admit(wait: DelayKind | undefined): Admitted | undefined;
+  admit(wait: DelayKind | undefined): FaultCandidates | undefined;
 }
 
-export interface Admitted {
+export interface FaultCandidates {
   /** The faults that the protocol can inject here. The user may have excluded some. */
   readonly faults: readonly MessageFault[];
   /** True if the message is no fault point, because no schedule could name it reliably, as with a poll. */

@@ -3,13 +3,13 @@
  * charges `order-1-item-1` and `order-1-item-2`, as the request's field named by `same` shows. The harness cannot know whether those are intended
  * parts or duplicates, so it reports the doubt by `lookups.noteMissed`, whose last argument keeps the test from passing.
  */
-import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
+import type { NameLookupLog } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { sameIn } from '../../../conformance/harness/mocks/matching.ts';
+import { orderFieldOfResource } from '../../../conformance/harness/mocks/matching.ts';
 import type { Resource } from '../../../conformance/harness/mocks/resource.ts';
 
 /** `resources` are the payments and other resources at the mocks at the end of a run without faults. The `subject` of each names its order. */
-export function reportBatches(spec: Spec, resources: readonly Resource[], lookups: Lookups): void {
+export function reportBatches(spec: Spec, resources: readonly Resource[], lookups: NameLookupLog): void {
   if (spec.server === undefined) return;
   for (const { name, same, atLeastOnce } of spec.effects) {
     if (same === undefined || atLeastOnce === true) continue;
@@ -18,7 +18,7 @@ export function reportBatches(spec: Spec, resources: readonly Resource[], lookup
     if (parts === undefined) continue;
     const seen = `without a fault, ${name} was made ${parts.length} times for one order, with "${same}" as ${parts.slice(0, 3).join(', ')}`;
     const ifParts = `If those are parts of the order, give each an effect of its own with "when", or set "atLeastOnce": true`;
-    lookups.miss(
+    lookups.noteMissed(
       ['effects', name, 'same', 'parts'],
       `${seen}. ${ifParts}. If they are duplicates, remove "same"`,
       true,
@@ -30,7 +30,7 @@ export function reportBatches(spec: Spec, resources: readonly Resource[], lookup
 function partsOf(order: string, applied: readonly Resource[]): readonly string[] {
   const values = applied
     .filter(({ subject }) => subject === order)
-    .map((resource) => sameIn(resource.call, resource) ?? '');
+    .map((resource) => orderFieldOfResource(resource.call, resource) ?? '');
   const allNameTheOrder = order !== '' && values.every((value) => value.includes(order));
   const areDistinct = new Set(values).size === values.length;
   return allNameTheOrder && areDistinct

@@ -6,7 +6,7 @@
 import type { ServerResponse } from 'node:http';
 import { type CallEvent, HUNG_UP } from '../../../conformance/harness/events/events.ts';
 import type { Backend } from '../../../conformance/harness/mocks/backend.ts';
-import { cut, type MockReply, type RawRequest, send } from '../../../conformance/harness/mocks/request.ts';
+import { type MockReply, type RawRequest, send, sendHalfAndClose } from '../../../conformance/harness/mocks/request.ts';
 import type { CallFault } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
@@ -48,16 +48,16 @@ export function httpTransport(
       const reply =
         typeof what === 'number' ? errorOf(what, what === 429 ? 'too many requests' : 'try again') : realReply;
       const { status } = reply;
-      if (what === 'cut') return cut(response, backend.encoded(raw, reply));
+      if (what === 'cut') return sendHalfAndClose(response, backend.encoded(raw, reply));
       const isToolResult = backend.service.mcp === true && status < 500;
       /** A 409 is definite unless it says that another request with the key is still running. */
       const isRefusal =
         status === 409
           ? event.failure !== 'key_in_use'
-          : event.failure === 'declined' || (reply.gist !== undefined && event.failure !== undefined);
+          : event.failure === 'declined' || (reply.summaryForReport !== undefined && event.failure !== undefined);
       event.outcome = what === 'true' && isRefusal ? 'refused' : outcomeOfStatus(status);
       if (what === 'true')
-        event.reply = `answered ${isToolResult ? (status < 300 ? 'ok' : 'with an error') : (reply.gist ?? status)}`;
+        event.reply = `answered ${isToolResult ? (status < 300 ? 'ok' : 'with an error') : (reply.summaryForReport ?? status)}`;
       const encoded = backend.encoded(raw, reply);
       if (what === 'true') event.text = encoded.body.toString();
       send(response, encoded);

@@ -5,9 +5,9 @@
 
 import { readdirSync, readlinkSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { attempt, procFile } from '../../../conformance/io/launch/tree.ts';
+import { readProcFile, undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
 
-export const CAN_TELL_CALLERS: boolean = process.platform === 'linux';
+export const CAN_IDENTIFY_CALLING_PROCESS: boolean = process.platform === 'linux';
 
 /** The columns of /proc/net/tcp. */
 const LOCAL_ADDRESS = 1;
@@ -49,7 +49,7 @@ export function listeningPortsOf(pids: readonly number[]): readonly number[] {
 }
 
 const socketsIn = (table: string, pid: number | undefined): readonly (readonly string[])[] =>
-  procFile(`${pid}/net/${table}`)
+  readProcFile(`${pid}/net/${table}`)
     .split('\n')
     .map((line) => line.trim().split(/ +/));
 
@@ -62,6 +62,8 @@ function socketSeenBy(
 }
 
 function openFilesOf(pid: number): readonly string[] {
-  const descriptors = attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
-  return descriptors.flatMap((descriptor) => attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) ?? []);
+  const descriptors = undefinedIfThrows(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
+  return descriptors.flatMap(
+    (descriptor) => undefinedIfThrows(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) ?? [],
+  );
 }

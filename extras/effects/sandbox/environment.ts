@@ -10,7 +10,7 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { HARMLESS_VARIABLES, inheritedVariables } from '../../../conformance/io/launch/inherited.ts';
 import { shellWord } from '../../../conformance/io/launch/shell.ts';
 import { TRUST_STORE_PASSWORD } from './certificates.ts';
-import { BRIDGE, PRELOAD, PYTHON_PRELOAD } from './scripts.ts';
+import { MCP_BRIDGE_SOURCE, NODE_PRELOAD, PYTHON_PRELOAD } from './scripts.ts';
 import type { Site } from './site.ts';
 
 export type Environment = Readonly<Record<string, string>>;
@@ -59,7 +59,7 @@ export function environmentOf(
         'env',
         ...Object.entries(clock).map((pair) => pair.join('=')),
         process.execPath,
-        writeOnce(site, 'bridge.cjs', BRIDGE),
+        writeOnce(site, 'bridge.cjs', MCP_BRIDGE_SOURCE),
         urlOf(site, name),
       ]
         .map(shellWord)
@@ -69,7 +69,7 @@ export function environmentOf(
       ...(command === undefined ? [] : [[command, writeOnce(site, `tools-${name}`, `#!/bin/sh\nexec ${bridge()}\n`)]]),
     ];
   });
-  const preload = `--require ${JSON.stringify(writeOnce(site, 'preload.cjs', PRELOAD))}`;
+  const preload = `--require ${JSON.stringify(writeOnce(site, 'preload.cjs', NODE_PRELOAD))}`;
   const pythonPath = () =>
     [dirname(writeOnce(site, 'sitecustomize.py', PYTHON_PRELOAD)), given.PYTHONPATH ?? []].flat();
   return {

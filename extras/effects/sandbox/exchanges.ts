@@ -74,7 +74,7 @@ export class Connection {
    * The server gets the bytes, and the program receives nothing more. Resolves when the server has likely dealt with them. A server may
    * drop its work if its caller leaves, so one that is known to respond after `usualMs` is waited for, up to `mostMs`.
    */
-  async sendUnheard(bytes: Buffer, { usualMs = 0, mostMs = RESPONSE_MS } = {}): Promise<void> {
+  async sendAndDropResponse(bytes: Buffer, { usualMs = 0, mostMs = RESPONSE_MS } = {}): Promise<void> {
     const sentAt = preciseTime();
     [this.isMuted, this.receivedAt] = [true, undefined];
     this.send(bytes);

@@ -9,7 +9,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type ContainedNetwork, networkBeside, toolsEnvironment, writeNames } from './network.ts';
+import { type ContainedNetwork, openLinkedNetwork, toolsEnvironment, writeHostsFile } from './network.ts';
 
 /** An instance that needs a host. */
 export interface HostedInstance {
@@ -67,7 +67,7 @@ export async function openHosts(setting: HostsSetting): Promise<ReadonlyMap<stri
     const script = [narrowLoopback(16), ...hostedInstances.map((_, index) => hubSideOf(index))].join('');
     const [program = '', ...words] = hub.prefix;
     await promisify(execFile)(program, [...words, '/bin/sh', '-ec', script], { env: toolsEnvironment() });
-    writeNames(folder, mockHosts, linesOfCallees(callees));
+    writeHostsFile(folder, mockHosts, linesOfCallees(callees));
     return hosts;
   } catch (error) {
     await Promise.allSettled(opening.map(async (each) => (await each)[1].network.close()));
@@ -88,11 +88,16 @@ async function openHost(
   const address = `${subnetOf(index)}.2`;
   const folder = join(setting.folder, `host-${hostname}`);
   mkdirSync(folder);
-  writeNames(folder, mockHosts, [
+  writeHostsFile(folder, mockHosts, [
     `${address} ${hostname} ${aliases.join(' ')}`,
     ...linesOfCallees(callees, aliases[0]),
   ]);
   const lookedUp = (name: string) => name === hostname || setting.lookedUp(name, instance);
-  const network = await networkBeside(hub, { folder, address, lookedUp, setup: hostSideOf(hosted, index, hub.pid) });
+  const network = await openLinkedNetwork(hub, {
+    folder,
+    address,
+    lookedUp,
+    setup: hostSideOf(hosted, index, hub.pid),
+  });
   return [instance, { network, address }];
 }

@@ -10,8 +10,8 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { attempt } from '../../../conformance/io/launch/tree.ts';
-import { KEEPER } from './scripts.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
+import { NAMESPACE_KEEPER_SOURCE } from './scripts.ts';
 
 export interface SandboxNetwork {
   /** The words that, put before a command, make the command run in this network. */
@@ -30,7 +30,7 @@ export interface ContainedNetwork extends SandboxNetwork {
 }
 
 /** This machine's network. */
-export function openNetwork(): SandboxNetwork {
+export function machineNetwork(): SandboxNetwork {
   return {
     prefix: [],
     has: () => false,
@@ -99,13 +99,13 @@ for socket; do [ ! -S "$socket" ] || mount --bind /dev/null "$socket" || [ ! -S 
 exec "$node" "$folder/keeper.cjs" "$outside"`;
 
 /** Writes the file `hosts` of a namespace. The `local` names resolve to its loopback. */
-export function writeNames(folder: string, local: readonly string[], furtherLines: readonly string[] = []): void {
+export function writeHostsFile(folder: string, local: readonly string[], furtherLines: readonly string[] = []): void {
   const lines = [`127.0.0.1 ${['localhost', hostname(), ...local].join(' ')}`, ...furtherLines];
   writeFileSync(join(folder, 'hosts'), `${lines.join('\n')}\n`);
 }
 
 export function containedNetwork({ folder, hosts, sockets, lookedUp }: Containment): Promise<ContainedNetwork> {
-  writeNames(folder, hosts);
+  writeHostsFile(folder, hosts);
   writeFileSync(join(folder, 'resolv.conf'), 'nameserver 127.0.0.1\n');
   const allowed = new Set(sockets.map(resolved));
   const hidden = socketFiles().filter((path) => !allowed.has(path));
@@ -113,7 +113,7 @@ export function containedNetwork({ folder, hosts, sockets, lookedUp }: Containme
   return networkHeldByKeeper(words, folder, lookedUp, []);
 }
 
-export interface Neighbour extends Pick<Containment, 'folder' | 'lookedUp'> {
+export interface LinkedNetworkOptions extends Pick<Containment, 'folder' | 'lookedUp'> {
   /** A script that links the namespace to the other one. */
   readonly setup: string;
   /** The address that `setup` gives the namespace. A server may listen only there. */
@@ -124,9 +124,9 @@ export interface Neighbour extends Pick<Containment, 'folder' | 'lookedUp'> {
  * Opens a further network beside `other`, in the same user namespace and with a host name of its own. It hides the same sockets. Its `folder` must
  * have a file `hosts`.
  */
-export function networkBeside(
+export function openLinkedNetwork(
   other: SandboxNetwork,
-  { folder, setup, address, lookedUp }: Neighbour,
+  { folder, setup, address, lookedUp }: LinkedNetworkOptions,
 ): Promise<ContainedNetwork> {
   const script = `ip link set lo up${setup}
 mount --bind "$1/hosts" /etc/hosts
@@ -143,7 +143,7 @@ async function networkHeldByKeeper(
   lookedUp: Containment['lookedUp'],
   furtherNamespaces: readonly string[],
 ): Promise<ContainedNetwork> {
-  writeFileSync(join(folder, 'keeper.cjs'), KEEPER);
+  writeFileSync(join(folder, 'keeper.cjs'), NAMESPACE_KEEPER_SOURCE);
   const keeper = spawn(program, words, {
     env: toolsEnvironment(),
     stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
@@ -204,7 +204,7 @@ async function requestsTo(
 function socketFiles(): readonly string[] {
   const bound = readFileSync('/proc/net/unix', 'utf8').match(/(?<= )\/.*$/gm) ?? [];
   const below = (folder: string, depth: number): readonly string[] =>
-    (attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
+    (undefinedIfThrows(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
       const path = join(folder, entry.name);
       return entry.isSocket() ? [path] : entry.isDirectory() && depth > 0 ? below(path, depth - 1) : [];
     });
@@ -212,5 +212,6 @@ function socketFiles(): readonly string[] {
   return [...new Set([...bound, ...below('/run', 2), ...mounted].map(resolved))];
 }
 
-const resolved = (path: string): string => attempt(() => realpathSync(path)) ?? path;
-const namespaceOf = (pid: number | 'self'): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/ns/net`));
+const resolved = (path: string): string => undefinedIfThrows(() => realpathSync(path)) ?? path;
+const namespaceOf = (pid: number | 'self'): string | undefined =>
+  undefinedIfThrows(() => readlinkSync(`/proc/${pid}/ns/net`));

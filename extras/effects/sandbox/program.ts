@@ -6,10 +6,10 @@
  */
 
 import { type Exit, type Launch, MAX_OUTPUT, Process } from '../../../conformance/io/launch/process.ts';
-import { killFound, procFile } from '../../../conformance/io/launch/tree.ts';
+import { killUntilNoneFound, readProcFile } from '../../../conformance/io/launch/tree.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 
-export interface Handlers {
+export interface ProgramHandlers {
   /** Is called once if the process prints more than the harness will read. */
   flooded(): void;
   /** Is awaited if the process exits by itself and leaves others running, before those are ended. */
@@ -18,12 +18,12 @@ export interface Handlers {
   readonly killed?: (() => Promise<void>) | undefined;
 }
 
-const hasOurVariable = (pid: number): boolean => procFile(`${pid}/environ`).includes('FINALITY_DATA_DIR=');
+const hasOurVariable = (pid: number): boolean => readProcFile(`${pid}/environ`).includes('FINALITY_DATA_DIR=');
 
 /** In the middle of an `exec`, a process shows neither an environment nor a command. The `exec` may also end between two readings. */
 function keepsOurEnvironment(pid: number): boolean {
   if (hasOurVariable(pid)) return true;
-  const isInExec = procFile(`${pid}/cmdline`) === '';
+  const isInExec = readProcFile(`${pid}/cmdline`) === '';
   return isInExec || hasOurVariable(pid);
 }
 
@@ -39,13 +39,13 @@ export class Program {
 
   private endLinger: (() => void) | undefined;
 
-  constructor(launch: Omit<Launch, 'kind' | 'printed'>, { flooded, linger, killed }: Handlers) {
+  constructor(launch: Omit<Launch, 'kind' | 'printed'>, { flooded, linger, killed }: ProgramHandlers) {
     let size = 0;
     const printed = ({ length }: string) => {
       if (size <= MAX_OUTPUT && size + length > MAX_OUTPUT) flooded();
       size += length;
     };
-    this.process = new Process({ ...launch, kind: 'program', answers: true, printed });
+    this.process = new Process({ ...launch, kind: 'program', isStdoutResponse: true, printed });
     const { promise: lingering, resolve: noteLingering } = Promise.withResolvers<void>();
     this.lingering = lingering;
     this.exited = this.process.exited.then(async ({ code, text }) => {
@@ -56,7 +56,7 @@ export class Program {
           linger().then(resolve, () => resolve());
         });
       const closed = this.process.kill();
-      killFound(() => this.leftProcesses());
+      killUntilNoneFound(() => this.leftProcesses());
       await closed;
       if (this.isKilled) await killed?.();
       /** Saved failures of `test effects` say "exited with 1", so the text drops the word "code". */
@@ -114,8 +114,8 @@ function errorIn(lines: readonly string[]): string | undefined {
 }
 
 /** Returns a hint about `ulimit -v`, to be appended to a message about a program that did nothing. Node's `fetch` reserves some 10 GiB of addresses. */
-export function memoryHint(): string {
-  const bytes = /^Max address space +(\d+)/m.exec(procFile('self/limits'))?.[1];
+export function addressLimitHint(): string {
+  const bytes = /^Max address space +(\d+)/m.exec(readProcFile('self/limits'))?.[1];
   if (bytes === undefined) return '';
   return `. Its addresses are limited to ${Math.round(Number(bytes) / 2 ** 20)} MiB (ulimit -v), which can make the fetch of Node fail`;
 }

@@ -23,7 +23,7 @@ if (process.env.NODE_EXTRA_CA_CERTS) {
 `;
 
 /** Preloaded into Node programs: a connection to any other machine goes to the harness, whatever agent makes it. */
-export const PRELOAD = String.raw`
+export const NODE_PRELOAD = String.raw`
 const { Socket } = require('node:net');
 const port = Number(process.env.FINALITY_PROXY_PORT);
 const direct = (process.env.FINALITY_DIRECT_HOSTS ?? '').toLowerCase().split(',');
@@ -131,7 +131,7 @@ except ImportError:
 `;
 
 /** Serves the tools at a URL over stdio. A call whose connection breaks gets the error of a closed connection. */
-export const BRIDGE = String.raw`
+export const MCP_BRIDGE_SOURCE = String.raw`
 const { request } = require('node:http');
 let session = {};
 // Some readers of lines, such as Node's and Python's, also end a line at these characters.
@@ -168,7 +168,7 @@ function forward(line) {
  * and ends every process in the namespace when its input ends, as it does when the harness is gone. It cannot wait for
  * `disconnect`, which Node holds back for as long as a socket that was sent has not been taken.
  */
-export const KEEPER = `
+export const NAMESPACE_KEEPER_SOURCE = `
 const fs = require('node:fs');
 const net = require('node:net');
 process.on('message', ({ id, listen, address = '127.0.0.1', connect }) => {

@@ -16,7 +16,7 @@ import { sleep, yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { certificatesFor } from './certificates.ts';
 import { Connection, type ExchangeWatcher } from './exchanges.ts';
-import { containedNetwork, openNetwork, type SandboxNetwork } from './network.ts';
+import { containedNetwork, machineNetwork, type SandboxNetwork } from './network.ts';
 import { Topology } from './topology.ts';
 
 /** The current run implements this interface, and sets itself as the site's `currentHandler`. */
@@ -46,7 +46,7 @@ const nameIn = (authority: string): string => authority.replace(/:\d*$/, '').toL
 export class Site {
   readonly folder: string;
   /** The current run, or undefined between two runs. */
-  visitor: SiteHandler | undefined;
+  currentHandler: SiteHandler | undefined;
   topology: Topology;
   isContained = false;
   /** The port of the front door. */
@@ -70,14 +70,18 @@ export class Site {
   constructor(spec: Spec, parent: string) {
     this.spec = spec;
     this.folder = mkdtempSync(join(parent, 'site-'));
-    this.topology = new Topology(spec, openNetwork());
+    this.topology = new Topology(spec, machineNetwork());
     this.http.on('request', (request, response) => this.receive(request, response));
     this.http.on('connect', (request: IncomingMessage, socket: Socket) => this.tunnel(request, socket));
     this.http.on('clientError', (error: NodeJS.ErrnoException, socket: Duplex) => {
-      if (error.code === 'HPE_HEADER_OVERFLOW') this.visitor?.refused('the program sent more than 1 MiB of headers');
-      else if (String(Object(error).rawPacket).startsWith(HTTP2_PREFACE)) this.visitor?.refused(NO_HTTP2, 'adapter');
+      if (error.code === 'HPE_HEADER_OVERFLOW')
+        this.currentHandler?.refused('the program sent more than 1 MiB of headers');
+      else if (String(Object(error).rawPacket).startsWith(HTTP2_PREFACE))
+        this.currentHandler?.refused(NO_HTTP2, 'adapter');
       else if (error.code?.startsWith('HPE_') === true && error.code !== 'HPE_INVALID_EOF_STATE')
-        this.visitor?.refused('the program sent something that is not HTTP/1 to a service, or to another machine');
+        this.currentHandler?.refused(
+          'the program sent something that is not HTTP/1 to a service, or to another machine',
+        );
       socket.destroy();
     });
   }
@@ -124,7 +128,7 @@ export class Site {
   }
 
   /** The host of a service that the program has left at every handshake, as a client does that distrusts a certificate. */
-  get distrusted(): string | undefined {
+  get hostWithRejectedCertificate(): string | undefined {
     return this.spec.services.find(
       ({ name }) => this.servicesWithHandshake.has(name) && !this.servicesWithRequest.has(name),
     )?.host;
@@ -139,7 +143,7 @@ export class Site {
 
   /** Ends a run. */
   clear(): void {
-    this.visitor = undefined;
+    this.currentHandler = undefined;
     this.servicesWithHandshake.clear();
     this.servicesWithRequest.clear();
     for (const socket of [...this.sockets, ...this.allowedSockets]) socket.destroy();
@@ -155,7 +159,7 @@ export class Site {
   private readonly lookedUp = (name: string, instance?: string): void => {
     const known = [hostname(), ...this.topology.hostNames].map((each) => each.toLowerCase());
     const isOfMachine = /(^|\.)(arpa|localhost)$/i.test(name) || known.includes(name.toLowerCase());
-    if (!isOfMachine) this.visitor?.unknownHost(name, instance);
+    if (!isOfMachine) this.currentHandler?.unknownHost(name, instance);
   };
 
   private listen(port: number, accept: (socket: Socket) => void, open = this.sockets): Promise<number> {
@@ -169,7 +173,7 @@ export class Site {
 
   private letThrough(inside: Socket, port: number): void {
     const outside = connect({ port, host: 'localhost', noDelay: true, allowHalfOpen: true });
-    new Connection(inside, outside, { port }, () => this.visitor?.exchanges);
+    new Connection(inside, outside, { port }, () => this.currentHandler?.exchanges);
   }
 
   /** The first byte tells TLS from plain HTTP. */
@@ -188,7 +192,7 @@ export class Site {
       ...(this.context === undefined ? {} : { secureContext: this.context }),
       ALPNCallback: ({ protocols }) => {
         if (protocols.includes('http/1.1')) return 'http/1.1';
-        if (protocols.includes('h2')) this.visitor?.refused(NO_HTTP2, 'adapter');
+        if (protocols.includes('h2')) this.currentHandler?.refused(NO_HTTP2, 'adapter');
         return undefined;
       },
       SNICallback: (name, done) => {
@@ -210,12 +214,12 @@ export class Site {
   /** Returns the mock that has this host name. It reports a host that the file does not name. */
   private serviceAt(authority: string, socket: Socket): string | undefined {
     const service = this.spec.services.find(({ host }) => host === nameIn(authority));
-    if (service === undefined) this.visitor?.unknownHost(nameIn(authority), this.topology.originOf(socket));
+    if (service === undefined) this.currentHandler?.unknownHost(nameIn(authority), this.topology.originOf(socket));
     return service?.name;
   }
 
   private receive(request: IncomingMessage, response: ServerResponse): void {
-    const handler = this.visitor;
+    const handler = this.currentHandler;
     const { method = '', headers } = request;
     const [, authority = headers.host ?? '', url = ''] =
       /^(?:https?:\/\/([^/?]*))?(.*)$/s.exec(request.url ?? '') ?? [];

@@ -21,7 +21,7 @@ export interface InstanceHost {
   readonly hostname?: string;
 }
 
-export interface Entrance {
+export interface RelayAddress {
   readonly host: string;
   readonly port: number;
 }
@@ -73,7 +73,7 @@ export class Topology {
   private readonly spec: Spec;
   private ownHosts: ReadonlyMap<string, OwnHost> = new Map();
   private readonly hosts = new Map<string, InstanceHost>();
-  private readonly entrances = new Map<string, Entrance>();
+  private readonly entrances = new Map<string, RelayAddress>();
   private readonly acceptors = new Map<string, Accept>();
   private readonly servers: Server[] = [];
   /** The instance on whose own loopback a connection was accepted. */
@@ -114,7 +114,7 @@ export class Topology {
     return host;
   }
 
-  entranceOf(service: string): Entrance {
+  relayAddressOf(service: string): RelayAddress {
     const entrance = this.entrances.get(service);
     if (entrance === undefined) throw new RangeError(`${service} has no entrance`);
     return entrance;

@@ -6,10 +6,10 @@
 
 import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
-import type { Point } from '../../../conformance/harness/search/injector.ts';
+import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { BEFORE_COMMIT, parsePoint } from '../history/points.ts';
-import { isBookkeeping } from '../history/statements.ts';
+import { onlyManagesConnection } from '../history/statements.ts';
 import { endOf, sentAt, timeOf } from '../history/time.ts';
 
 /** `access` is what an SQL statement does, `sort` is the kind of a call between services, and `verb` decides for a call to a provider. */
@@ -18,9 +18,12 @@ const mayWrite = ({ access, sort, verb }: CallEvent): boolean => {
   return sort === undefined ? !isRead(verb) : sort !== 'read';
 };
 
-export function withoutNeedlessFaults(points: readonly Point[], context: RunContext): readonly Point[] {
+export function withoutNeedlessFaults(
+  points: readonly InjectionPoint[],
+  context: RunContext,
+): readonly InjectionPoint[] {
   const { events } = context;
-  const calls = callsIn(events).filter((call) => call.isRoutine !== true && !isBookkeeping(call));
+  const calls = callsIn(events).filter((call) => call.isRoutine !== true && !onlyManagesConnection(call));
   const sentWithin = (outer: CallEvent) =>
     calls.filter((call) => sentAt(call) > timeOf(outer) && sentAt(call) < endOf(outer));
   const sentByCallee = (outer: CallEvent) => sentWithin(outer).filter(({ from }) => from === outer.receiver);

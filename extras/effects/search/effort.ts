@@ -6,7 +6,7 @@
 import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { databasesOf } from '../../../conformance/harness/effects-file/spec.ts';
-import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
+import { type Effort, effortOfLimits } from '../../../properties/results/effort.ts';
 import { hasRedis } from '../file/queries.ts';
 
 export const effortOf = (spec: Spec): Effort => ({
@@ -16,25 +16,25 @@ export const effortOf = (spec: Spec): Effort => ({
 });
 
 /**
- * Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. `boundLimits` sorts them into `atLeast` and `atMost`.
+ * Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. `effortOfLimits` sorts them into `atLeast` and `atMost`.
  */
 function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
   const { limits, clock } = spec;
   const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
-  const { atLeast, atMost } = boundLimits<Record<string, number>>(
+  const { atLeast, atMost } = effortOfLimits<Record<string, number>>(
     { ...limits, ...holdMs },
     { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs', 'holdMs'], laxer: ['runMs', 'calls'] },
   );
   return { atLeast: { ...atLeast, ...(clock && { 'clock in seconds': msOf(clock) / 1000 }) }, atMost };
 }
 
-export const A_CLOCK = 'a clock';
+export const CLOCK_EFFORT_LABEL = 'a clock';
 
 /** Lists the checks and faults that the file asks for. The gate compares these strings with a policy, so they must not be reworded. */
 function switchedOn(spec: Spec): string[] {
   const { clock, allOrNone = [], actions, server, books, always } = spec;
   return [
-    ...(clock === undefined ? [] : [A_CLOCK]),
+    ...(clock === undefined ? [] : [CLOCK_EFFORT_LABEL]),
     ...allOrNone.map((name) => `${name} in allOrNone`),
     ...actions.map(({ name }) => `the action ${name}`),
     ...(databasesOf(spec).length > 0 ? ['faults at statements'] : []),

@@ -11,14 +11,14 @@ import { followsFrom } from '../advice/reasons.ts';
 import { markOf } from '../advice/rows.ts';
 import { essentialEventsIn, stepsOf, timelineOf } from '../advice/timeline.ts';
 import { parseCaseId, RULE } from '../check/rules/index.ts';
-import { comparisonWithNearestPass } from './nearest.ts';
 import { ROLE } from './plan.ts';
 import { findingFor, type RunSummary } from './run.ts';
-import { isRace, type Node } from './tree/tree.ts';
+import { comparisonWithSimilarPassingRun } from './similar-passing-run.ts';
+import { isUnforcedRace, type ScheduleWithRun } from './tree/tree.ts';
 import type { TreeFailure } from './tree/tree-search.ts';
 
 /** Returns the name for the file of a saved failure. Two rules that one schedule violates share that file. */
-export function failureIdOf({ schedule, run }: Node<RunSummary>, target: string): string {
+export function failureIdOf({ schedule, run }: ScheduleWithRun<RunSummary>, target: string): string {
   const digest = hash('sha256', JSON.stringify([target, schedule]));
   return `${parseCaseId(run.broken[0] ?? ROLE).rule}-${digest.slice(0, 10)}`;
 }
@@ -27,7 +27,10 @@ export function failureIdOf({ schedule, run }: Node<RunSummary>, target: string)
  * The nodes that break a case, without those that a simpler failure explains. If a server doubles every repeated request, it says
  * nothing new that it also does so after a restart. The simpler failure must not need more faults.
  */
-export function withoutConsequences(id: string, nodes: readonly Node<RunSummary>[]): readonly Node<RunSummary>[] {
+export function withoutImpliedFailures(
+  id: string,
+  nodes: readonly ScheduleWithRun<RunSummary>[],
+): readonly ScheduleWithRun<RunSummary>[] {
   const failing = nodes.flatMap((node) => {
     const reason = findingFor(id, node.run)?.reason;
     return reason === undefined ? [] : [{ node, reason }];
@@ -37,7 +40,7 @@ export function withoutConsequences(id: string, nodes: readonly Node<RunSummary>
   return failing.filter((each) => !isExplainedByOther(each)).map(({ node }) => node);
 }
 
-function violationKindOf(id: string, { run }: Node<RunSummary>): string | undefined {
+function violationKindOf(id: string, { run }: ScheduleWithRun<RunSummary>): string | undefined {
   const finding = findingFor(id, run);
   return finding?.harmKind ?? finding?.harm;
 }
@@ -46,8 +49,8 @@ function violationKindOf(id: string, { run }: Node<RunSummary>): string | undefi
 export function failedCase(
   failure: TreeFailure<RunSummary>,
   target: string,
-  nodes: readonly Node<RunSummary>[],
-  announced?: Node<RunSummary>,
+  nodes: readonly ScheduleWithRun<RunSummary>[],
+  announced?: ScheduleWithRun<RunSummary>,
 ): CaseResult {
   const { label: id, run, schedule, reproduced } = failure;
   const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, run) ?? {};
@@ -57,7 +60,7 @@ export function failedCase(
   const isRetoldByCause =
     reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
   const withSameViolation = nodes.filter((node) => violationKindOf(id, node) === violationKindOf(id, failure));
-  const passes = comparisonWithNearestPass(failure, nodes);
+  const passes = comparisonWithSimilarPassingRun(failure, nodes);
   return {
     id,
     title: RULE[rule].statement,
@@ -88,15 +91,15 @@ export function failedCase(
  * Other schedules may cause the same violation for a reason that needs another fix. Lists one of them for each such fix, and in a system also one for each edge
  * (a caller with its callee).
  */
-function otherFixesFor(failure: TreeFailure<RunSummary>, nodes: readonly Node<RunSummary>[]) {
+function otherFixesFor(failure: TreeFailure<RunSummary>, nodes: readonly ScheduleWithRun<RunSummary>[]) {
   const shown = findingFor(failure.label, failure.run);
   /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
-  const isImplied = ({ schedule }: Node<RunSummary>) =>
-    shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
+  const isImplied = ({ schedule }: ScheduleWithRun<RunSummary>) =>
+    shown?.reason.code === 'twice/repeated' && schedule.some(isUnforcedRace);
   const groupOf = (finding: typeof shown) => `${finding?.fix ?? ''}${finding?.reason.facts.edge ?? ''}`;
   const knownFixes = new Set([shown?.fix]);
   const knownGroups = new Set([groupOf(shown), '']);
-  return withoutConsequences(failure.label, nodes).flatMap((node) => {
+  return withoutImpliedFailures(failure.label, nodes).flatMap((node) => {
     const finding = findingFor(failure.label, node.run);
     const { cause = '', fix = '' } = finding ?? {};
     if (isImplied(node) || knownGroups.has(groupOf(finding))) return [];
@@ -112,8 +115,8 @@ function otherFixesFor(failure: TreeFailure<RunSummary>, nodes: readonly Node<Ru
 /** Lists one schedule for each other kind of violation of the same case. The announced violation is listed even if only its words differ. */
 function otherViolationsOf(
   failure: TreeFailure<RunSummary>,
-  nodes: readonly Node<RunSummary>[],
-  announced: Node<RunSummary> | undefined,
+  nodes: readonly ScheduleWithRun<RunSummary>[],
+  announced: ScheduleWithRun<RunSummary> | undefined,
 ) {
   const { label } = failure;
   const shown = findingFor(label, failure.run);

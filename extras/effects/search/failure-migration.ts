@@ -5,13 +5,20 @@
  * worker, where current ones say `another replica`.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
-import { callOfPoint, edgeAt, numberOfPoint, parsePoint, statementAt, withoutEdge } from '../history/points.ts';
+import {
+  edgeAt,
+  numberOfPoint,
+  parsePoint,
+  pointIdWithoutNumber,
+  statementAt,
+  withoutEdge,
+} from '../history/points.ts';
 import type { RunSummary } from './run.ts';
 
 /** Returns the id of a point as an old failure has it, without the edge and the number. */
 function olderCallOf(id: string): string {
   const { place } = parsePoint(id);
-  return callOfPoint(id).replace(place, () => withoutEdge(place));
+  return pointIdWithoutNumber(id).replace(place, () => withoutEdge(place));
 }
 
 function isOlderId(id: string): boolean {
@@ -24,7 +31,7 @@ type Points = Pick<RunSummary, 'points'>;
 /** Returns the current id of the point in the run. An old number also counted polls, so a number that is too high means the last such point. */
 function pointFor(id: string, { points }: Points): string | undefined {
   if (!isOlderId(id)) return points.find((point) => point.id === id)?.id;
-  const alike = points.filter((point) => olderCallOf(point.id) === callOfPoint(id));
+  const alike = points.filter((point) => olderCallOf(point.id) === pointIdWithoutNumber(id));
   return (alike[numberOfPoint(id) - 1] ?? alike.at(-1))?.id;
 }
 

@@ -8,24 +8,25 @@
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import { type Action, formOf, hasWorker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { pooled } from '../../../conformance/harness/search/pooled.ts';
+import { mapInWorkerPool } from '../../../conformance/harness/search/pooled.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { type Gap, type Gaps, gapBefore } from '../history/gaps.ts';
+import { type ClientWait, type ClientWaits, clientWaitBefore } from '../history/gaps.ts';
 import { isProviderWrite, parsePoint } from '../history/points.ts';
 import type { RunRequest } from './job.ts';
-import type { LaterGap, RunSummary } from './run.ts';
+import type { LongerClientWait, RunSummary } from './run.ts';
 
 /** Runs the program once. The result is undefined if the search was ended first. */
 export type RunOnce = (runRequest: RunRequest) => Promise<RunSummary | undefined>;
 
 /** A request that is refused is tried again after each turn, up to this many turns. */
 const MAX_TURNS = 8;
-const EVERY_GAP: readonly Gap[] = [...Array.from({ length: MAX_TURNS }, (_, index) => index + 1), 'last'];
+const EVERY_GAP: readonly ClientWait[] = [...Array.from({ length: MAX_TURNS }, (_, index) => index + 1), 'last'];
 
-export const doesNotWork = ({ harms }: RunSummary): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
+export const violatesEffectWorks = ({ harms }: RunSummary): boolean =>
+  harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
 /** Returns the gaps that may help a refused request. A cancel may work only while the job that it cancels has not begun, which is the gap `pending`. */
-function gapsToTry(name: string, spec: Spec): readonly Gap[] {
+function gapsToTry(name: string, spec: Spec): readonly ClientWait[] {
   if (formOf(spec) === 'resource') return EVERY_GAP;
   const action = spec.actions.find((each) => each.name === name);
   if (action === undefined || action.after.length === 0) return [];
@@ -37,7 +38,11 @@ function gapsToTry(name: string, spec: Spec): readonly Gap[] {
  * Makes the run without faults at the shortest gaps at which its requests succeed. If a request is refused at every gap, it returns the first run in which
  * that request was refused.
  */
-export async function runAtBaseGaps(runRequest: RunRequest, spec: Spec, runOnce: RunOnce): Promise<RunSummary | undefined> {
+export async function runWithShortestClientWaits(
+  runRequest: RunRequest,
+  spec: Spec,
+  runOnce: RunOnce,
+): Promise<RunSummary | undefined> {
   const run = await runOnce(runRequest);
   return run && retryAtLongerGaps(run, runRequest, spec, runOnce);
 }
@@ -50,13 +55,13 @@ async function retryAtLongerGaps(
 ): Promise<RunSummary | undefined> {
   const { firstRefused: name } = refused;
   const { gaps = {} } = runRequest;
-  const mayGapHelp = doesNotWork(refused) && refused.isRefusedAtOnce !== true;
-  if (!mayGapHelp || name === undefined || gapBefore(name, gaps) !== 0) return refused;
+  const mayGapHelp = violatesEffectWorks(refused) && refused.isRefusedAtOnce !== true;
+  if (!mayGapHelp || name === undefined || clientWaitBefore(name, gaps) !== 0) return refused;
   for (const gap of gapsToTry(name, spec)) {
     const later = { ...runRequest, gaps: { ...gaps, [name]: gap } };
     const run = await runOnce(later);
     if (run === undefined) return undefined;
-    const isOvercome = run.unjudged === null && (!doesNotWork(run) || run.firstRefused !== name);
+    const isOvercome = run.unjudged === null && (!violatesEffectWorks(run) || run.firstRefused !== name);
     if (isOvercome) return retryAtLongerGaps(run, later, spec, runOnce);
     if (run.isGapTooLong === true) break;
   }
@@ -64,8 +69,8 @@ async function retryAtLongerGaps(
 }
 
 /** Returns the actions that get a run of their own. One with the gap `running` is sent only during another action. */
-export const testedActionsOf = ({ actions }: Spec, gaps: Gaps = {}): readonly Action[] =>
-  actions.filter(({ name }) => gapBefore(name, gaps) !== 'running');
+export const testedActionsOf = ({ actions }: Spec, gaps: ClientWaits = {}): readonly Action[] =>
+  actions.filter(({ name }) => clientWaitBefore(name, gaps) !== 'running');
 
 /** Names the requests of an action's run whose gap varies: the action itself, and those that follow it, such as a buyer's return page. */
 function stepsOf(action: Action, { sentActions = [] }: RunSummary): readonly string[] {
@@ -73,13 +78,14 @@ function stepsOf(action: Action, { sentActions = [] }: RunSummary): readonly str
   return [...(action.after.length > 0 ? [action.name] : []), ...following];
 }
 
-const gapsAfter = (base: Gap): readonly Gap[] => (typeof base === 'number' ? [base + 1, base + 2, 'last'] : []);
+const gapsAfter = (base: ClientWait): readonly ClientWait[] =>
+  typeof base === 'number' ? [base + 1, base + 2, 'last'] : [];
 
 /** A run in which the request `step` of the action's run had a longer gap than it needs. */
 interface LaterGapRun {
   readonly action: Action;
   readonly step: string;
-  readonly gaps: Gaps;
+  readonly gaps: ClientWaits;
   readonly run: RunSummary;
 }
 
@@ -89,7 +95,7 @@ async function runLaterGaps(
   root: RunSummary,
   runOnce: RunOnce,
 ): Promise<readonly LaterGapRun[]> {
-  const base = gapBefore(step, root.gaps ?? {});
+  const base = clientWaitBefore(step, root.gaps ?? {});
   const tried: LaterGapRun[] = [];
   for (const gap of gapsAfter(base)) {
     const gaps = { ...root.gaps, [step]: gap };
@@ -115,7 +121,7 @@ function lateViolationWarning({ step, run }: LaterGapRun): Remark {
  * Adds to the root the points that only a later gap has. If the run at a later gap has a duplicate effect, it returns that run instead. `runs` has the run of
  * each action, in the order of `testedActionsOf`, and `root` was joined from them.
  */
-export async function withLaterGaps(
+export async function withPointsOfLongerWaits(
   root: RunSummary,
   runs: readonly RunSummary[],
   spec: Spec,
@@ -126,13 +132,15 @@ export async function withLaterGaps(
   const steps = testedActionsOf(spec, root.gaps).flatMap((action, index) =>
     stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
   );
-  const allTried = (await pooled(steps, jobs, ({ action, step }) => runLaterGaps(action, step, root, runOnce))).flat();
+  const allTried = (
+    await mapInWorkerPool(steps, jobs, ({ action, step }) => runLaterGaps(action, step, root, runOnce))
+  ).flat();
 
   const doubled = allTried.find(({ run }) => run.harms.some(({ rule }) => rule === 'SAGA-DOUBLE'));
   if (doubled !== undefined) return doubled.run;
 
   const [points, warnings, tables] = [[...root.points], [...root.warnings], { ...root.tables }];
-  const laterGaps: LaterGap[] = [];
+  const laterGaps: LongerClientWait[] = [];
   for (const tried of allTried) {
     const { gaps, run } = tried;
     if (run.broken.length > 0 && run.firstRefused === undefined) warnings.push(lateViolationWarning(tried));
@@ -158,7 +166,7 @@ export async function withLaterGaps(
  * the program may have moved it. So a replay runs at each gap that has the point, and passes only if all of them do.
  * The same call to a provider may be made by other code after a job, so a single fault at a write is run at those gaps too.
  */
-export async function runAtItsGaps(
+export async function runWithClientWaitsOfPoint(
   runRequest: RunRequest,
   isReplay: boolean,
   runOnce: RunOnce,
@@ -166,7 +174,7 @@ export async function runAtItsGaps(
   const at = runRequest.schedule[0]?.at ?? '';
   const reaching = runRequest.root?.laterGaps?.filter(({ points }) => points.includes(at)) ?? [];
   const owner = reaching.find(({ ownPoints }) => ownPoints.includes(at));
-  const runAt = (later: LaterGap | undefined) =>
+  const runAt = (later: LongerClientWait | undefined) =>
     runOnce(later === undefined ? runRequest : { ...runRequest, gaps: later.gaps, isClientLate: true });
   const isWrong = (run: RunSummary | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
 

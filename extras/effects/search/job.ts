@@ -6,11 +6,11 @@
  */
 
 import type { Followers } from '../../../conformance/harness/clock/followers.ts';
-import type { Cut, ReplayControl } from '../../../conformance/harness/power/supply.ts';
+import type { PowerCut, ReplayControl } from '../../../conformance/harness/power/supply.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
-import { misspeltName } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
-import { whyFenceStopsClock } from '../clock/pace.ts';
+import { whyFenceStopsClock } from '../clock/time-source.ts';
 import { Deployment, type OpenableServer } from '../drivers/deployment.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { driverFor } from '../drivers/index.ts';
@@ -22,7 +22,7 @@ import { hasSqliteDatabase, SqliteWatch } from '../drivers/sqlite-watch.ts';
 import type { Watchdog } from '../drivers/watchdog.ts';
 import { faultedPortsOf } from '../file/queries.ts';
 import { reportUnusedNames } from '../file/unused-names.ts';
-import { type Unseen, unseen } from '../history/unseen.ts';
+import { type NotSeenLine, notSeenLine } from '../history/unseen.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { listeningPortsOf } from '../sandbox/callers.ts';
 import type { Site } from '../sandbox/site.ts';
@@ -39,7 +39,7 @@ export type RunRequest = {
   /** True if this one run does without the virtual clock. It then needs a new process. */
   readonly isRealTime?: boolean;
   /** True if the run only checks that a reused program still works. The deployment is then kept whatever the result, so that the check can be repeated. */
-  readonly isControl?: boolean;
+  readonly isHealthCheck?: boolean;
 } & Omit<RunOptions, 'spec' | 'deployment' | 'here' | 'root' | 'watcher'>;
 
 export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {
@@ -55,7 +55,7 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
    * `SqliteSupport` changes these fields during the run without faults. They say under which supervisor new processes run, and whether a run must look for a
    * database at its end.
    */
-  readonly sqlite: { readonly supervisor: string | undefined; readonly isLookedFor: boolean } | undefined;
+  readonly sqlite: { readonly supervisor: string | undefined; readonly looksForDatabase: boolean } | undefined;
   readonly processor: Deployment['processor'];
   /** `followers` is undefined in real time. */
   newStores(followers: Followers | undefined): readonly OpenableServer[];
@@ -70,7 +70,7 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
 export class Job implements Activity {
   step = 'beginning a run';
   /** The power cuts of the job's last run. */
-  cuts: readonly Cut[] = [];
+  cuts: readonly PowerCut[] = [];
   /** Makes the trace of the last run. A run that passes stores no trace, but `reuse.ts` needs one if the order after it fails. */
   traceOfLastRun: () => RunSummary['story'] = () => [];
   lastError: string | undefined;
@@ -83,8 +83,8 @@ export class Job implements Activity {
     this.options = options;
   }
 
-  get isServing(): boolean {
-    return this.deployment?.isServing === true;
+  get canServeAnotherRun(): boolean {
+    return this.deployment?.canServeAnotherRun === true;
   }
 
   wasActiveAfter(time: number): boolean {
@@ -111,7 +111,7 @@ export class Job implements Activity {
    */
   async runReused(runRequest: RunRequest, { restores = true } = {}): Promise<RunSummary | undefined> {
     const { deployment } = this;
-    const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
+    const isUsable = deployment?.canServeAnotherRun === true && deployment.followers === this.options.followers();
     const isWatchedAsWanted = (deployment?.sqlite === undefined) === (this.options.sqlite?.supervisor === undefined);
     if (!isUsable || !isWatchedAsWanted) return undefined;
     this.step = 'restoring the stores after a run';
@@ -146,11 +146,11 @@ export class Job implements Activity {
       if (context.isFaultless) reportBatches(spec, context.provider.resources, context.lookups);
 
       const hasVerdict = context.watchdog.problem === undefined;
-      const hasPreparedTransaction = hasVerdict && (await deployment.hasPrepared());
+      const hasPreparedTransaction = hasVerdict && (await deployment.hasUndecidedTransaction());
       const history = context.history(recording, hasPreparedTransaction);
-      keepsDeployment = isKeeping && (runRequest.isControl === true || (!context.signal.aborted && hasVerdict));
+      keepsDeployment = isKeeping && (runRequest.isHealthCheck === true || (!context.signal.aborted && hasVerdict));
       this.traceOfLastRun = () => traceOfPass(context, history);
-      if (runRequest.isControl === true) this.lastError = lastErrorIn(context);
+      if (runRequest.isHealthCheck === true) this.lastError = lastErrorIn(context);
       if (isSearchEnded()) return undefined;
 
       if (context.isFaultless) context.unseen.push(...transactions.keptLocks, ...unnamedPortLinesOf(context));
@@ -171,10 +171,12 @@ export class Job implements Activity {
 
   private sqliteIn(
     { sqlite, dir }: Deployment,
-    { wasRivalUnread, wereTooMany }: SqlitePoints,
+    { wasRivalUnread, exceededTransactionLimit: wereTooMany }: SqlitePoints,
   ): Pick<RunSummary, 'sqlite'> {
     if (sqlite !== undefined) return { sqlite: { isWatched: true, wasRivalUnread, wereTooMany } };
-    return this.options.sqlite?.isLookedFor === true && hasSqliteDatabase(dir) ? { sqlite: { isWatched: false } } : {};
+    return this.options.sqlite?.looksForDatabase === true && hasSqliteDatabase(dir)
+      ? { sqlite: { isWatched: false } }
+      : {};
   }
 }
 
@@ -182,14 +184,14 @@ export class Job implements Activity {
 const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** Returns a line for "Not seen" for each port at which a service listens and which the file does not name. Calls to it bypass the harness. */
-function unnamedPortLinesOf({ deployment }: RunContext): readonly Unseen[] {
+function unnamedPortLinesOf({ deployment }: RunContext): readonly NotSeenLine[] {
   const tested = deployment.instances.filter(({ service }) => service.hasFaults);
   return tested.flatMap(({ service, pids, host }) =>
     listeningPortsOf(pids)
       .filter((port) => port !== host.port && !service.ports?.includes(port))
       .map((number) => {
         const port = number < FIRST_EPHEMERAL_PORT ? `port ${number}` : 'a further port';
-        return unseen('unnamed-port', { service: service.name, port });
+        return notSeenLine('unnamed-port', { service: service.name, port });
       }),
   );
 }
@@ -200,14 +202,14 @@ function reportWarningsOfFile({ spec, lookups, site }: RunContext): void {
   reportBlindSpots(spec, lookups);
   /** Every effect at a provider counts as never called, until a call is for it. */
   for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
-    lookups.miss(['effects', name], `no call was for ${name}`, false);
+    lookups.noteMissed(['effects', name], `no call was for ${name}`, false);
   for (const port of faultedPortsOf(spec, site.isContained)) {
     const text = `the program sent nothing to port ${port} while it was tested, so it got no faults there`;
-    lookups.miss(['allow', spec.allow?.indexOf(port) ?? 0], text, false);
+    lookups.noteMissed(['allow', spec.allow?.indexOf(port) ?? 0], text, false);
   }
   for (const [index, name] of (spec.passEnv ?? []).entries()) {
     if (process.env[name] !== undefined) continue;
-    const meant = misspeltName(name, Object.keys(process.env));
+    const meant = intendedNameIfTypo(name, Object.keys(process.env));
     const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
     lookups.hint(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`);
   }

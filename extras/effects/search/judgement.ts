@@ -27,12 +27,14 @@ export interface JudgedHistory {
 /** This channel gets a `JudgedHistory` for each run that could be checked. The tests record histories through it, and check them again later. */
 export const JUDGED_HISTORIES: ReturnType<typeof channel> = channel('composite-finality:effects:judged-history');
 
-export const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
+export const caseIdOfViolation = ({ rule, name }: Violation): string => caseId(rule, name);
 
 /** Keeps the first violation of each case, and sorts them with the worst rule first. */
 export function firstOfEachCase(violations: readonly Violation[]): readonly Violation[] {
   return violations
-    .filter((violation) => violations.find((each) => idOf(each) === idOf(violation)) === violation)
+    .filter(
+      (violation) => violations.find((each) => caseIdOfViolation(each) === caseIdOfViolation(violation)) === violation,
+    )
     .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
 }
 
@@ -43,8 +45,8 @@ export function judgementOf(
   circumstances: RunCircumstances,
 ): Judgement {
   const violations = firstOfEachCase(verdict.violations);
-  const broken = violations.map(idOf);
-  const consequences = violations.length === 0 ? [] : verdict.consequences.map(idOf);
+  const broken = violations.map(caseIdOfViolation);
+  const consequences = violations.length === 0 ? [] : verdict.consequences.map(caseIdOfViolation);
   return {
     broken,
     alsoBroken: [...new Set(consequences)].filter((id) => !broken.includes(id)),

@@ -5,15 +5,15 @@
  */
 
 import { DEFAULT_HORIZON_MS } from '../../../conformance/harness/effects-file/horizon.ts';
-import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
+import { durationAsText } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
-import { JUMPS } from '../clock/jump-lengths.ts';
+import { JUMP_LENGTHS_MS } from '../clock/jump-lengths.ts';
 import type { RunSummary } from './run.ts';
 
 type RunSchedule = (schedule: FaultSchedule) => Promise<RunSummary | undefined>;
 
-export const withJump = (schedule: FaultSchedule, ms: number | undefined): FaultSchedule =>
+export const withClockJumpLength = (schedule: FaultSchedule, ms: number | undefined): FaultSchedule =>
   schedule.map((step) => (step.fault === 'time-passes' && ms !== undefined ? { ...step, ms } : step));
 
 /** At most this many shorter jumps are tried after the run with the longest has passed. */
@@ -22,7 +22,7 @@ const MAX_SHORTER_JUMPS = 3;
 const fails = (run: RunSummary | undefined): boolean => run !== undefined && run.broken.length > 0;
 
 /** Whether the schedule has a jump whose length is not chosen yet. */
-export const hasOpenJump = (schedule: FaultSchedule): boolean =>
+export const hasJumpWithoutLength = (schedule: FaultSchedule): boolean =>
   schedule.some(({ fault, ms }) => fault === 'time-passes' && ms === undefined);
 
 /**
@@ -34,9 +34,9 @@ export async function searchJumps(schedule: FaultSchedule, runSchedule: RunSched
   let run = longest;
   for (let tries = 0; tries < MAX_SHORTER_JUMPS && !fails(run); tries++) {
     const turnMs = run?.time?.turnMs ?? 0;
-    const ms = JUMPS.findLast((each) => each < turnMs);
+    const ms = JUMP_LENGTHS_MS.findLast((each) => each < turnMs);
     if (ms === undefined) break;
-    run = await runSchedule(withJump(schedule, ms));
+    run = await runSchedule(withClockJumpLength(schedule, ms));
   }
   return run === undefined || fails(run) ? run : longest;
 }
@@ -51,12 +51,12 @@ export async function confirmShortestJump(
   runSchedule: RunSchedule,
   confirm: RunSchedule,
 ): Promise<RunSummary | undefined> {
-  const lengths = [...JUMPS.filter((each) => each < failingMs), failingMs];
+  const lengths = [...JUMP_LENGTHS_MS.filter((each) => each < failingMs), failingMs];
   let [low, high] = [0, lengths.length - 1];
   while (low < high) {
     /** Most timeouts are short, so the bisection cuts off the lower third. */
     const probe = Math.floor((2 * low + high) / 3);
-    if (fails(await runSchedule(withJump(schedule, lengths[probe])))) high = probe;
+    if (fails(await runSchedule(withClockJumpLength(schedule, lengths[probe])))) high = probe;
     else low = probe + 1;
   }
   const shortest = lengths[high] ?? failingMs;
@@ -65,8 +65,9 @@ export async function confirmShortestJump(
   /** A periodic timer has another phase on a new start. Beyond the horizon even exact steps make timers late. */
   const longest = Math.max(doubled, Math.min(failingMs, DEFAULT_HORIZON_MS));
   let run: RunSummary | undefined;
-  for (const ms of new Set([shortest, doubled, longest])) if (!fails(run)) run = await confirm(withJump(schedule, ms));
+  for (const ms of new Set([shortest, doubled, longest]))
+    if (!fails(run)) run = await confirm(withClockJumpLength(schedule, ms));
   if (run === undefined || fails(run) || longest === failingMs) return run;
-  const gap = `waits of more than ${lengthText(longest)} were not judged, since they fail if the program's timers are late`;
+  const gap = `waits of more than ${durationAsText(longest)} were not judged, since they fail if the program's timers are late`;
   return { ...run, warnings: [...run.warnings, remark('real-time', gap)] };
 }

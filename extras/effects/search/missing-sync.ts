@@ -3,7 +3,7 @@
  * the cause of a failure. It runs the schedule again with plain kills. If it passes then, further runs find the file whose loss
  * matters, and that becomes the cause.
  */
-import { culpritIn, reasonOf } from '../../../conformance/harness/power/blame.ts';
+import { findLossThatCausedFailure, reasonOfLoss } from '../../../conformance/harness/power/blame.ts';
 import type { ReplayControl } from '../../../conformance/harness/power/supply.ts';
 import type { Job, RunRequest } from './job.ts';
 import { hasPassed, type RunSummary } from './run.ts';
@@ -31,10 +31,10 @@ export async function withMissingSync(
     return again !== undefined && hasPassed(again) && again.struck.length === run.struck.length;
   };
   if (!(await passesWith(PLAIN_KILLS))) return run;
-  const culprit = await culpritIn(cuts, { culprits }, passesWith);
+  const culprit = await findLossThatCausedFailure(cuts, { culprits }, passesWith);
   if (culprit === undefined) return run;
 
-  const reason = reasonOf(culprit);
+  const reason = reasonOfLoss(culprit);
   const cause = `the power cut took back a change of ${culprit.loss.path}`;
   return { ...run, harms: run.harms.map((finding) => ({ ...finding, cause, fix: '', reason, isTraceable: false })) };
 }

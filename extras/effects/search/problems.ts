@@ -6,11 +6,11 @@
  * effect for one order.
  */
 
-import { whereOf } from '../../../conformance/harness/effects-file/items.ts';
+import { pathOfWhereField } from '../../../conformance/harness/effects-file/items.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../model/excerpt.ts';
-import { mayResolveLater, type Violation } from '../check/check.ts';
-import { askForMeaning } from '../drivers/response-meanings.ts';
+import { isAboutUntrueResponse, type Violation } from '../check/check.ts';
+import { textAskingForMatcher } from '../drivers/response-meanings.ts';
 import { doubtfulSuccess } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { type RunHistory, recordIn, snapshotAt } from '../history/history.ts';
@@ -52,14 +52,14 @@ function doubtedSuccess(
   violations: readonly Violation[],
 ): CouldNotRun | undefined {
   if (spec.server === undefined) return undefined;
-  for (const { order } of violations.filter(mayResolveLater)) {
+  for (const { order } of violations.filter(isAboutUntrueResponse)) {
     const { call, sign: matcher } = doubtfulSuccess(events, order?.name ?? '', root?.answers) ?? {};
     if (call === undefined) continue;
     const response = `${call.briefReply} ${excerpt((call.text ?? '').replace(/\s+/g, ' '))}`.trimEnd();
     const unusual = root === undefined ? '' : ', unlike without faults';
     return new CouldNotRun(
       'adapter',
-      askForMeaning(`${call.label} was ${response}${unusual}, and its effect does not show`, matcher),
+      textAskingForMatcher(`${call.label} was ${response}${unusual}, and its effect does not show`, matcher),
     );
   }
   return undefined;
@@ -67,11 +67,11 @@ function doubtedSuccess(
 
 /** The program has refused the harness's TLS certificate. Whatever else goes wrong in the run without faults follows from that. */
 function distrustedCertificate({ site, isFaultless, target }: RunContext): CouldNotRun | undefined {
-  if (site.distrusted === undefined || !isFaultless) return undefined;
+  if (site.hostWithRejectedCertificate === undefined || !isFaultless) return undefined;
   const said = target?.lastOutput ? ` It said: ${target.lastOutput}` : '';
   return new CouldNotRun(
     'target',
-    `the program began TLS with ${site.distrusted}, and sent no request: likely its SDK trusts only a CA bundle of its own. Give it the file that SSL_CERT_FILE names (stripe-python: stripe.ca_bundle_path), or an http:// base URL by "env".${said}`,
+    `the program began TLS with ${site.hostWithRejectedCertificate}, and sent no request: likely its SDK trusts only a CA bundle of its own. Give it the file that SSL_CERT_FILE names (stripe-python: stripe.ca_bundle_path), or an http:// base URL by "env".${said}`,
   );
 }
 
@@ -117,6 +117,6 @@ export function reportUnnamedItems(
     if (count === 0) continue;
     const items = count === 1 ? `one item of ${effect.name} was` : `${count} items of ${effect.name} were`;
     const remedy = 'say by "where" which items belong to the order, or write "where": {} if all do';
-    lookups.miss(whereOf(effect), `${items} left out for lack of the order's name: ${remedy}`, true);
+    lookups.noteMissed(pathOfWhereField(effect), `${items} left out for lack of the order's name: ${remedy}`, true);
   }
 }

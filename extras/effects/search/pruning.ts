@@ -3,7 +3,7 @@
  * tree search, and `--all` turns it off. The pruning of pairs is in `tree/tree.ts`.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
-import type { Point } from '../../../conformance/harness/search/injector.ts';
+import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
 import { parsePoint, statementAt } from '../history/points.ts';
 import type { RunSummary } from './run.ts';
 
@@ -11,14 +11,14 @@ import type { RunSummary } from './run.ts';
 const FEW_STATEMENTS = 20;
 
 /** The text of the statement, if the point is at an SQL statement of an action. */
-function sqlAt({ call }: Point): string | undefined {
+function sqlAt({ call }: InjectionPoint): string | undefined {
   const { scope, place } = parsePoint(call);
   const statement = statementAt(place);
   return scope !== '' && statement?.isSql ? statement.label : undefined;
 }
 
 /** A *series* is the points of one action that send the same concurrent request. Those that send none are one more series. */
-function seriesOf({ call }: Point): string {
+function seriesOf({ call }: InjectionPoint): string {
   const { scope, companion } = parsePoint(call);
   return JSON.stringify([scope, companion]);
 }
@@ -27,7 +27,7 @@ function seriesOf({ call }: Point): string {
  * Returns the single-fault schedules to run. `root` is the run without faults. Faults at reads are moved to the end, because most races show just before a
  * write, when all that was read is stale.
  */
-export function prunedSingles(schedules: readonly FaultSchedule[], root: RunSummary): readonly FaultSchedule[] {
+export function prunedSingleFaults(schedules: readonly FaultSchedule[], root: RunSummary): readonly FaultSchedule[] {
   const allSeries = longSeriesIn(root.points);
   const leftOut = new Set(allSeries.flatMap((series) => redundantPointsIn(series, root)).map(({ id }) => id));
   const readPoints = allSeries.flat().filter((point) => accessAt(point, root)?.isRead);
@@ -40,16 +40,16 @@ export function prunedSingles(schedules: readonly FaultSchedule[], root: RunSumm
 }
 
 /** The series of the actions that send many statements, each with those of its points that have faults. */
-function longSeriesIn(points: readonly Point[]): readonly (readonly Point[])[] {
+function longSeriesIn(points: readonly InjectionPoint[]): readonly (readonly InjectionPoint[])[] {
   const names = [...new Set(points.map(seriesOf))];
-  const actionOf = ([first]: readonly Point[]) => parsePoint(first?.call ?? '').scope;
+  const actionOf = ([first]: readonly InjectionPoint[]) => parsePoint(first?.call ?? '').scope;
   return names
     .map((name) => points.filter((point) => seriesOf(point) === name && point.faults.length > 0))
     .filter((series) => statementCountOf(actionOf(series), points) > FEW_STATEMENTS);
 }
 
 /** Whether the point's statement only reads, and the names of its tables. */
-function accessAt(point: Point, { tables }: RunSummary): RunSummary['tables'][string] | undefined {
+function accessAt(point: InjectionPoint, { tables }: RunSummary): RunSummary['tables'][string] | undefined {
   const sql = sqlAt(point);
   return sql === undefined ? undefined : tables[sql];
 }
@@ -59,10 +59,10 @@ function accessAt(point: Point, { tables }: RunSummary): RunSummary['tables'][st
  * 1. A read of tables that no action writes. A concurrent request can do nothing before it that it could not do after it.
  * 2. A statement that has the same two neighbours as an earlier time. It is in a loop, whose first and last round stand for the others.
  */
-function redundantPointsIn(series: readonly Point[], root: RunSummary): readonly Point[] {
+function redundantPointsIn(series: readonly InjectionPoint[], root: RunSummary): readonly InjectionPoint[] {
   const writtenTables = new Set(Object.values(root.tables).flatMap(({ isRead, names }) => (isRead ? [] : names)));
   const knownNeighbourhoods = new Set<string>();
-  const redundant: Point[] = [];
+  const redundant: InjectionPoint[] = [];
   for (const [index, point] of series.entries()) {
     if (sqlAt(point) === undefined) continue;
     const access = accessAt(point, root);
@@ -74,7 +74,7 @@ function redundantPointsIn(series: readonly Point[], root: RunSummary): readonly
   return redundant;
 }
 
-function statementCountOf(action: string, points: readonly Point[]): number {
+function statementCountOf(action: string, points: readonly InjectionPoint[]): number {
   return points.filter((point) => {
     const { scope, companion } = parsePoint(point.call);
     return scope === action && companion === undefined && sqlAt(point) !== undefined;

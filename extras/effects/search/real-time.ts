@@ -9,8 +9,8 @@ import { type Remark, remark } from '../../../properties/results/remarks/index.t
 import { whyNatsIgnoresClock } from '../brokers/index.ts';
 import { hasPassed, type RunSummary } from './run.ts';
 
-export const BY_FLAG = '--real-time was given';
-export const FOR_POWER_LOSS = '--power-loss needs it';
+export const REAL_TIME_FLAG_REASON = '--real-time was given';
+export const POWER_LOSS_REASON = '--power-loss needs it';
 const OWN_DATABASE = 'your own database server';
 const FOR_FENCE = 'the run without faults fails behind the fence';
 const FOR_ONE_SCHEDULE = 'a schedule works only in real time';
@@ -43,7 +43,11 @@ export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: Run
  * Chooses between two runs of one schedule. The run in real time counts if it has passed, or if only it has a verdict. A note then says what went wrong under
  * the clock.
  */
-export function betterOf(underClock: RunSummary, real: RunSummary | undefined, isRoot: boolean): RunSummary {
+export function chooseVirtualOrRealTimeRun(
+  underClock: RunSummary,
+  real: RunSummary | undefined,
+  isRoot: boolean,
+): RunSummary {
   const { unjudged, harms } = underClock;
   const isBetter = hasPassed(real) || (unjudged !== null && real?.unjudged === null);
   if (real === undefined || !isBetter) return underClock;

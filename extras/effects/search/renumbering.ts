@@ -6,7 +6,7 @@
 
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { callOfPoint, numberOfPoint } from '../history/points.ts';
+import { numberOfPoint, pointIdWithoutNumber } from '../history/points.ts';
 import { migratedSchedule } from './failure-migration.ts';
 import type { SavedFailure } from './plan.ts';
 import { hasPassed, type RunSummary } from './run.ts';
@@ -27,7 +27,7 @@ const distance = (one: FaultSchedule, other: FaultSchedule): number =>
 function neighboursOf(schedule: FaultSchedule, run: RunSummary, root: RunSummary): readonly FaultSchedule[] {
   return schedule.flatMap((step, index) =>
     [...run.points, ...(index === 0 ? root.points : [])]
-      .filter(({ id, call }) => call === callOfPoint(step.at) && !schedule.some(({ at }) => at === id))
+      .filter(({ id, call }) => call === pointIdWithoutNumber(step.at) && !schedule.some(({ at }) => at === id))
       .map(({ id }) => schedule.with(index, { ...step, at: id })),
   );
 }

@@ -8,10 +8,10 @@
  * schedule passed when it was run again.
  */
 
-import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
-import { type Miss, missedIn } from '../../../conformance/harness/effects-file/lookups.ts';
+import { durationAsText } from '../../../conformance/harness/effects-file/lengths.ts';
+import { type MissedName, namesMissedInAllRuns } from '../../../conformance/harness/effects-file/lookups.ts';
 import { PowerCoverage } from '../../../conformance/harness/power/coverage.ts';
-import { clausesOf } from '../../../conformance/harness/runner/clause-results.ts';
+import { resultsByClause } from '../../../conformance/harness/runner/clause-results.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import {
   distinctRemarks,
@@ -31,20 +31,27 @@ import {
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
 import { parsePoint } from '../history/points.ts';
-import { inOrderOfReport, isGeneral, unseen, unseenText } from '../history/unseen.ts';
-import { type CoverageGap, coverageGapsIn, unexercised } from './coverage.ts';
-import { A_CLOCK } from './effort.ts';
+import { inOrderOfReport, isLimitOfMethod, notSeenLine, unseenText } from '../history/unseen.ts';
+import { type CoverageGap, coverageGapsIn, verdictIfNotExercised } from './coverage.ts';
+import { CLOCK_EFFORT_LABEL } from './effort.ts';
 import { failedCase, failureIdOf } from './failed-case.ts';
-import { withJump } from './jumps.ts';
-import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
+import { withClockJumpLength } from './jumps.ts';
+import {
+  isSingleFaultAtAllowedPort,
+  isSingleFaultAtWorkerTimer,
+  missedScheduledFault,
+  notJudged,
+  type SearchStopReason,
+  verdictOnLevel,
+} from './levels.ts';
 import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import { warningOfRealTime } from './real-time.ts';
 import { hasPassed, type RunSummary } from './run.ts';
-import { edgesIn, whatToCheck } from './seen-edges.ts';
-import type { Node } from './tree/tree.ts';
+import { adviceOnMissingChecks, edgesIn } from './seen-edges.ts';
+import type { ScheduleWithRun } from './tree/tree.ts';
 import type { Level, TreeResult } from './tree/tree-search.ts';
-import { isExplained, remarkOnUnrepeated, traceOf, violatingRunText } from './unconfirmed.ts';
+import { isExplainedElsewhereInReport, remarkOnUnrepeated, traceOf, violatingRunText } from './unconfirmed.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -57,14 +64,14 @@ const MAX_LISTED = 200;
 /** What the verdict on a case depends on, beside its own failure. */
 interface SearchFacts {
   readonly plan: EffectsPlan;
-  readonly nodes: readonly Node<RunSummary>[];
+  readonly nodes: readonly ScheduleWithRun<RunSummary>[];
   /** The names in the file, such as a misspelt field, that no run has found. */
-  readonly missed: readonly Miss[];
+  readonly missed: readonly MissedName[];
   /** The effects whose writing calls got no faults. */
   readonly gaps: readonly CoverageGap[];
   /** Why no case at all can be passed. */
   readonly blocker: CheckVerdict | undefined;
-  readonly stop: Stop;
+  readonly stop: SearchStopReason;
 }
 
 /**
@@ -73,16 +80,18 @@ interface SearchFacts {
 export function resultOf(
   plan: EffectsPlan,
   tree: TreeResult<RunSummary>,
-  stop: Stop,
+  stop: SearchStopReason,
   whyNoPower?: string,
   replayed?: EffectsResult,
 ): EffectsResult {
   const { levels, failures, unconfirmed } = tree;
   const nodes = levels.flatMap((level) => level.nodes);
-  const unrepeated = tree.unrepeated.filter((each) => !isExplained(each, nodes));
+  const unrepeated = tree.unrepeated.filter((each) => !isExplainedElsewhereInReport(each, nodes));
   /** A replay of saved failures runs too little to say that a name never occurs, or that a call never gets a fault. */
   const isReplay = plan.only !== null;
-  const missed = missedIn(nodes.map(({ run }) => run.names)).filter(({ isDecisive }) => isDecisive || !isReplay);
+  const missed = namesMissedInAllRuns(nodes.map(({ run }) => run.names)).filter(
+    ({ isDecisive }) => isDecisive || !isReplay,
+  );
   const gaps = isReplay ? [] : coverageGapsIn(nodes);
 
   const levelVerdicts = levels.map((level) => verdictOnLevel(level, nodes[0]?.run, isReplay, stop));
@@ -94,7 +103,7 @@ export function resultOf(
   const unclocked =
     whyWithoutClock === undefined ? undefined : notJudged(`it was run without "clock", since ${whyWithoutClock}`);
   const root = nodes[0]?.run;
-  const unchecked = plan.lacksCheck === true && root !== undefined ? notJudged(whatToCheck(root)) : undefined;
+  const unchecked = plan.lacksCheck === true && root !== undefined ? notJudged(adviceOnMissingChecks(root)) : undefined;
   const blocker = incomplete ?? unchecked ?? misnamed ?? unclocked;
 
   const replayedCases = replayed?.result.cases ?? [];
@@ -116,17 +125,17 @@ export function resultOf(
     ...(plan.realTime ? ['--real-time'] : []),
   ];
   /** A variable that is not set explains no failure of a program that works without faults. */
-  const mayConcernFailure = ({ id }: Miss) => !id.startsWith('/passEnv/') || !hasPassed(root);
+  const mayConcernFailure = ({ id }: MissedName) => !id.startsWith('/passEnv/') || !hasPassed(root);
   const coveredMs = coveredMsOf(nodes);
   const notSeen = inOrderOfReport([
-    ...(stop?.isBudget === true ? [unseen('budget', { why: stop.why })] : []),
-    ...(power?.limitations ?? []).map((text) => unseen('power', { text })),
-    ...(coveredMs < Infinity ? [unseen('short-horizon', { length: lengthText(coveredMs) })] : []),
+    ...(stop?.isBudget === true ? [notSeenLine('budget', { why: stop.why })] : []),
+    ...(power?.limitations ?? []).map((text) => notSeenLine('power', { text })),
+    ...(coveredMs < Infinity ? [notSeenLine('short-horizon', { length: durationAsText(coveredMs) })] : []),
     ...notSeenIn(plan, nodes),
     ...(blocker === undefined ? gaps.flatMap(({ note }) => note ?? []) : []),
   ]);
   const asksForTime =
-    plan.effort?.with?.includes(A_CLOCK) === true && plan.effort.without?.includes('time-passes') !== true;
+    plan.effort?.with?.includes(CLOCK_EFFORT_LABEL) === true && plan.effort.without?.includes('time-passes') !== true;
   /** A file that has the field `clock` gets the case `clock` in place of the warning. */
   const mayWarnOfRealTime = asksForTime && !isReplay && unclocked === undefined;
   const remarks = [
@@ -151,7 +160,7 @@ export function resultOf(
     requirements: 'effects/1',
     profile: profileOf(plan, isFullPass),
     level: 'MUST',
-    clauses: clausesOf(rows, ruleCases, (id) => ({ level: 'MUST', statement: RULE[id as RuleId].statement })),
+    clauses: resultsByClause(rows, ruleCases, (id) => ({ level: 'MUST', statement: RULE[id as RuleId].statement })),
     cases: [
       ...ruleCases,
       ...replayedCases.filter(({ id }) => id === 'replay'),
@@ -167,17 +176,17 @@ export function resultOf(
     unseen: notSeen.map(unseenText),
     search: {
       ...searchResultOf(plan, levels),
-      notSeen: notSeen.map((line) => ({ ...line, isGeneral: isGeneral(line) })),
+      notSeen: notSeen.map((line) => ({ ...line, isGeneral: isLimitOfMethod(line) })),
     },
   };
   const ofCorpus = replayed?.schedules.filter(({ schedule }) => schedule.breaks.some(isOfCorpus)) ?? [];
   return { result, schedules: [...ofCorpus, ...savedFailuresOf(tree, plan)] };
 }
 
-function powerCoverageOf(nodes: readonly Node<RunSummary>[], whyNot: string | undefined): PowerCoverage {
+function powerCoverageOf(nodes: readonly ScheduleWithRun<RunSummary>[], whyNot: string | undefined): PowerCoverage {
   const coverage = new PowerCoverage();
   if (whyNot !== undefined) coverage.noteWhyNot(`--power-loss cannot run: ${whyNot}`);
-  for (const { run } of nodes) coverage.recall(run.power);
+  for (const { run } of nodes) coverage.restoreTotals(run.power);
   return coverage;
 }
 
@@ -186,7 +195,7 @@ function plainCase(id: string, title: string, verdict: CheckVerdict, kept: reado
 }
 
 /** Returns the verdict on a case that another case's failure has spoilt. It is no second failure, and no pass either. */
-const leftOutBy = ({ schedule, run }: Node<RunSummary>, consequence: string): CheckVerdict => ({
+const leftOutBy = ({ schedule, run }: ScheduleWithRun<RunSummary>, consequence: string): CheckVerdict => ({
   verdict: 'not applicable',
   why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${consequence}`,
   followsFrom: run.broken[0] ?? '',
@@ -238,14 +247,14 @@ function verdictWithoutFailure(id: string, { plan, nodes, missed, gaps, blocker 
   if (gap?.whyNotJudged !== undefined) return notJudged(gap.whyNotJudged);
   const isReplay = plan.only !== null;
   if (isReplay) return { verdict: 'passed' };
-  return unexercised(id, nodes) ?? { verdict: 'passed' };
+  return verdictIfNotExercised(id, nodes) ?? { verdict: 'passed' };
 }
 
 /** A schedule that fails gets no further fault. So its level and the deeper ones are incomplete, and do not count as passed. */
 function levelCase(
   { faults }: Level<RunSummary>,
   verdict: CheckVerdict | undefined,
-  nodes: readonly Node<RunSummary>[],
+  nodes: readonly ScheduleWithRun<RunSummary>[],
   isReplay: boolean,
 ): CaseResult {
   const id = isReplay && faults > 0 ? 'replay' : (LEVEL_IDS[faults] ?? '');
@@ -269,13 +278,13 @@ function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): Conformanc
  * Makes a warning or note of a name that no run has found. An unused store is warned of only if the root has passed, since a failing program may not get that
  * far.
  */
-function remarkOnMiss({ text, isHint, store }: Miss, root: RunSummary | undefined): Remark {
+function remarkOnMiss({ text, isHint, store }: MissedName, root: RunSummary | undefined): Remark {
   if (store !== undefined && hasPassed(root)) return remark('store-not-used', text, { subject: store });
   return remark(isHint === true ? 'effects-file' : 'field-never-seen', text);
 }
 
 /** Returns each warning or note once, with the first schedule that gave it. The first warning of each id is listed even beyond `MAX_LISTED`. */
-function remarksOfRuns(nodes: readonly Node<RunSummary>[]): readonly Remark[] {
+function remarksOfRuns(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly Remark[] {
   const all = distinctRemarks(nodes.flatMap(({ run }) => run.warnings));
   const isFirstOfItsId = (each: Remark): boolean => all.find(({ id }) => id === each.id) === each;
   const listed = all.filter((each, index) => index < MAX_LISTED || (isWarning(each) && isFirstOfItsId(each)));
@@ -289,7 +298,7 @@ function remarksOfRuns(nodes: readonly Node<RunSummary>[]): readonly Remark[] {
 }
 
 /** This and the next two functions word a note about calls that did not get all their faults. */
-function idleCallsText(nodes: readonly Node<RunSummary>[]): readonly string[] {
+function idleCallsText(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly string[] {
   const calls = new Set(nodes.flatMap(({ run }) => run.idle ?? []));
   const names = [...calls].sort().map((call) => `"${call}"`);
   return calls.size === 0
@@ -297,16 +306,16 @@ function idleCallsText(nodes: readonly Node<RunSummary>[]): readonly string[] {
     : [`reads and statements that the idle program repeats got no faults: ${names.join(', ')}`];
 }
 
-function timerCallsText(nodes: readonly Node<RunSummary>[]): readonly string[] {
-  const missed = nodes.filter((node) => isUnreached(node) && isOfWorkerTimer(node, nodes[0]?.run));
+function timerCallsText(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly string[] {
+  const missed = nodes.filter((node) => missedScheduledFault(node) && isSingleFaultAtWorkerTimer(node, nodes[0]?.run));
   const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
   return places.size === 0
     ? []
     : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
 }
 
-function portMessagesText(nodes: readonly Node<RunSummary>[]): readonly string[] {
-  const missed = nodes.filter((node) => isUnreached(node) && isAtPort(node));
+function portMessagesText(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly string[] {
+  const missed = nodes.filter((node) => missedScheduledFault(node) && isSingleFaultAtAllowedPort(node));
   const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
   return places.size === 0
     ? []
@@ -314,11 +323,11 @@ function portMessagesText(nodes: readonly Node<RunSummary>[]): readonly string[]
 }
 
 /** Returns how much time after a fault every run has covered. That is infinite unless the clock has left a loop of sleeps unfinished. */
-const coveredMsOf = (nodes: readonly Node<RunSummary>[]): number =>
+const coveredMsOf = (nodes: readonly ScheduleWithRun<RunSummary>[]): number =>
   nodes.reduce((least, { run }) => Math.min(least, run.coveredMs ?? Infinity), Infinity);
 
 /** If one run was in real time, the search is as weak as that. Undefined for the runs of a release that had no horizon. */
-function timeOf(nodes: readonly Node<RunSummary>[]): FaultSearchResult['time'] {
+function timeOf(nodes: readonly ScheduleWithRun<RunSummary>[]): FaultSearchResult['time'] {
   const { horizonMs, whyRealTime: why } =
     (nodes.find(({ run }) => run.whyRealTime !== undefined) ?? nodes[0])?.run ?? {};
   if (horizonMs === undefined) return undefined;
@@ -328,7 +337,7 @@ function timeOf(nodes: readonly Node<RunSummary>[]): FaultSearchResult['time'] {
 }
 
 function searchResultOf(plan: EffectsPlan, levels: readonly Level<RunSummary>[]): FaultSearchResult {
-  const unreached = levels.flatMap(({ nodes }) => nodes.filter(isUnreached));
+  const unreached = levels.flatMap(({ nodes }) => nodes.filter(missedScheduledFault));
   const root = levels[0]?.nodes[0]?.run;
   const time = timeOf(levels.flatMap(({ nodes }) => nodes));
   return {
@@ -346,7 +355,7 @@ function searchResultOf(plan: EffectsPlan, levels: readonly Level<RunSummary>[])
       ran: nodes.length,
       failed: nodes.filter(({ run }) => run.broken.length > 0).length,
       notJudged: nodes.filter(({ run }) => run.unjudged !== null).length,
-      notReached: nodes.filter(isUnreached).length,
+      notReached: nodes.filter(missedScheduledFault).length,
     })),
     unreached: unreached.slice(0, MAX_LISTED).map(({ schedule }) => scheduleText(schedule)),
   };
@@ -365,7 +374,7 @@ function savedFailuresOf(
       target,
       ...(powerLoss && { options: '--power-loss' as const }),
       breaks: run.broken,
-      steps: [...withJump(schedule, run.time?.jumpMs)],
+      steps: [...withClockJumpLength(schedule, run.time?.jumpMs)],
     },
   }));
 }

@@ -6,13 +6,13 @@
 
 import { type Action, isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
-import type { Point } from '../../../conformance/harness/search/injector.ts';
+import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { advise } from '../advice/reasons.ts';
 import type { TraceRow } from '../advice/rows.ts';
-import { callOfPoint, edgeAt, parsePoint } from '../history/points.ts';
-import { doesNotWork } from './gap-search.ts';
+import { edgeAt, parsePoint, pointIdWithoutNumber } from '../history/points.ts';
+import { violatesEffectWorks } from './gap-search.ts';
 import type { Job, RunRequest } from './job.ts';
 import { hasPassed, type RunSummary } from './run.ts';
 import { remarkOnSingleFailure } from './unconfirmed.ts';
@@ -21,7 +21,7 @@ import { remarkOnSingleFailure } from './unconfirmed.ts';
 const INITIAL_CREDIT = 4;
 
 /** Whether the file allows one process to serve many schedules. */
-export function isReused(spec: Spec): boolean {
+export function allowsProcessReuse(spec: Spec): boolean {
   const { kind, server, services, ownServices, env, cwd, setup, given, actions, always } = spec;
   const startsReusableServer = kind === 'serve' && server?.run !== undefined && server.fresh !== true;
   const startsSandboxForEachRun = services.some(({ sandbox }) => sandbox !== undefined);
@@ -48,7 +48,7 @@ const timesCalled = ({ points }: RunSummary, call: string): number =>
   points.filter((each) => each.call === call).length;
 
 /** The points of the run that none of the others has. */
-const pointsOnlyIn = (run: RunSummary, ...others: readonly RunSummary[]): readonly Point[] =>
+const pointsOnlyIn = (run: RunSummary, ...others: readonly RunSummary[]): readonly InjectionPoint[] =>
   run.points.filter(({ id }) => !others.some(({ points }) => points.some((each) => each.id === id)));
 
 /**
@@ -61,7 +61,7 @@ function needsColdProcess(
   healthCheck: RunSummary,
 ): boolean {
   const callsOfAction = root.points.map(({ call }) => call).filter((call) => parsePoint(call).scope === action?.name);
-  const relevantCalls = firstFault === undefined ? callsOfAction : [callOfPoint(firstFault.at)];
+  const relevantCalls = firstFault === undefined ? callsOfAction : [pointIdWithoutNumber(firstFault.at)];
   return relevantCalls.some((call) => timesCalled(root, call) !== timesCalled(healthCheck, call));
 }
 
@@ -71,7 +71,7 @@ function healthCheckFor(
   { hasBackground, pollingTransactions, gaps, grain }: RunSummary,
 ): RunRequest {
   const fromRoot = { pollingTransactions, gaps, ...(grain && { grain }) };
-  return { schedule: [], root: undefined, action, isControl: true, isHurried: !hasBackground, ...fromRoot };
+  return { schedule: [], root: undefined, action, isHealthCheck: true, skipsFinalWait: !hasBackground, ...fromRoot };
 }
 
 const whatFailedIn = ({ unjudged, harms: [first] }: RunSummary): string =>
@@ -82,7 +82,7 @@ const whatFailedIn = ({ unjudged, harms: [first] }: RunSummary): string =>
  * show.
  */
 function warningsOfLaterOrder(healthCheck: RunSummary | undefined): readonly Remark[] {
-  if (healthCheck === undefined || healthCheck.broken.length === 0 || doesNotWork(healthCheck)) return [];
+  if (healthCheck === undefined || healthCheck.broken.length === 0 || violatesEffectWorks(healthCheck)) return [];
   const remedy = 'if it only cannot bear that its stores and providers are reset, give it "fresh": true';
   const text = `orders without faults failed once the system had served others (${remedy}): ${whatFailedIn(healthCheck)}`;
   return [remark('later-order-fails', text, { rules: healthCheck.harms.map(({ rule }) => rule) })];
@@ -105,7 +105,9 @@ function withFailedHealthCheck(
   const text = 'waits through the horizon, and begins a new order, which gets no fault';
   const pause: TraceRow = { kind: 'other', from: CLIENT, to: null, text, result: '', changed: [], isTelling: true };
   const ofFault = trace.map((row) => ({ ...row, isTelling: row.kind === 'fault' }));
-  const lastTry = healthCheck.story.slice(healthCheck.story.findLastIndex(({ from, to }) => from === CLIENT && to !== null));
+  const lastTry = healthCheck.story.slice(
+    healthCheck.story.findLastIndex(({ from, to }) => from === CLIENT && to !== null),
+  );
   const ofNextOrder = lastTry.map((row) => ({ ...row, text: asSecondOrder(row.text), isTelling: true }));
   return {
     ...run,
@@ -115,14 +117,19 @@ function withFailedHealthCheck(
   };
 }
 
-export class Reuse {
+export class ProcessReuse {
   /** The latest health check of each action that has passed in a process which had served before. */
   private readonly healthChecks = new Map<Action | undefined, RunSummary>();
   /** The jobs whose process has been seen to work since its last schedule. */
   private readonly workingJobs = new Set<Job>();
   private credit = INITIAL_CREDIT;
 
-  async play(job: Job, runRequest: RunRequest, root: RunSummary, needsNewStart: boolean): Promise<RunSummary | undefined> {
+  async runWithReuse(
+    job: Job,
+    runRequest: RunRequest,
+    root: RunSummary,
+    needsNewStart: boolean,
+  ): Promise<RunSummary | undefined> {
     const { schedule, action } = runRequest;
     const healthCheck = healthCheckFor(action, root);
     const warnings: Remark[] = [];
@@ -130,14 +137,15 @@ export class Reuse {
     const isFirstRace = schedule.length === 1 && schedule[0]?.fault === 'overlap';
     const mayReuse = !needsNewStart && !isFirstRace && this.credit > 0;
     if (this.credit > 0 && !this.healthChecks.has(action)) {
-      if (!job.isServing) await job.runFresh(healthCheck);
+      if (!job.canServeAnotherRun) await job.runFresh(healthCheck);
       const laterOrder = await this.runHealthCheck(job, healthCheck, warnings);
       if (!hasPassed(laterOrder)) this.credit--;
       warnings.push(...warningsOfLaterOrder(laterOrder));
     } else if (mayReuse && !this.workingJobs.has(job)) await this.runHealthCheck(job, healthCheck, warnings);
 
     const isWorking = this.workingJobs.delete(job);
-    const isUsable = mayReuse && isWorking && !needsColdProcess(runRequest, root, this.healthChecks.get(action) ?? root);
+    const isUsable =
+      mayReuse && isWorking && !needsColdProcess(runRequest, root, this.healthChecks.get(action) ?? root);
     const reused = isUsable ? await this.runOnUsedProcess(job, runRequest, root, warnings) : undefined;
     const run = reused ?? (await this.runOnNewProcess(job, runRequest, healthCheck, warnings));
     return run && { ...run, warnings: [...run.warnings, ...warnings] };
@@ -153,7 +161,8 @@ export class Reuse {
     const run = await job.runReused(runRequest);
     if (run === undefined) return void this.credit--;
     /** A run without faults shows which points there are, and nothing confirms it later. */
-    const isInDoubt = runRequest.schedule.length === 0 && (!hasPassed(run) || (await hasChancePoints(run, job, runRequest, root)));
+    const isInDoubt =
+      runRequest.schedule.length === 0 && (!hasPassed(run) || (await hasChancePoints(run, job, runRequest, root)));
     if (isInDoubt || run.unjudged !== null) return undefined;
     const judged = await this.withNextOrder(run, job, runRequest, healthCheckFor(runRequest.action, root), warnings);
     if (hasPassed(judged) && !this.workingJobs.has(job)) return void this.credit--;
@@ -185,7 +194,8 @@ export class Reuse {
     if (!isConfirming && this.hasShownItWorks(run, runRequest.action)) this.workingJobs.add(job);
     if (this.workingJobs.has(job) || !hasPassed(run)) return run;
     /** The harness itself may break a program by restoring its stores. */
-    if (isConfirming && hasPassed(await job.runReused({ ...healthCheck, grain: 'exact' }, { restores: false }))) return run;
+    if (isConfirming && hasPassed(await job.runReused({ ...healthCheck, grain: 'exact' }, { restores: false })))
+      return run;
 
     const next = await this.runHealthCheck(job, healthCheck, warnings);
     const staysDown = next !== undefined && !hasPassed(next) && next.blame !== 'harness' && run.struck.length > 0;
@@ -203,7 +213,7 @@ export class Reuse {
    * caller with its callee) of the health check must have been used, and an edge that a fault has cut must have been used again.
    */
   private hasShownItWorks({ points, struck }: RunSummary, action: Action | undefined): boolean {
-    const edgeOf = ({ id }: Point) => edgeAt(parsePoint(id).place);
+    const edgeOf = ({ id }: InjectionPoint) => edgeAt(parsePoint(id).place);
     const edges = points.map(edgeOf);
     const onlyPauses = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;
     const isUsedAgain = (index: number) =>

@@ -6,23 +6,29 @@
  */
 
 import { undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
-import { type Miss, missedIn } from '../../../conformance/harness/effects-file/lookups.ts';
+import { type MissedName, namesMissedInAllRuns } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { Point } from '../../../conformance/harness/search/injector.ts';
-import { pooled } from '../../../conformance/harness/search/pooled.ts';
+import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
+import { mapInWorkerPool } from '../../../conformance/harness/search/pooled.ts';
 import { hasResponses } from '../../../conformance/harness/stores/transactions.ts';
 import { pointerOf } from '../../../model/input.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
-import type { Gaps } from '../history/gaps.ts';
+import type { ClientWaits } from '../history/gaps.ts';
 import { parsePoint } from '../history/points.ts';
-import { unseen } from '../history/unseen.ts';
-import { doesNotWork, type RunOnce, runAtBaseGaps, testedActionsOf, withLaterGaps } from './gap-search.ts';
+import { notSeenLine } from '../history/unseen.ts';
+import {
+  type RunOnce,
+  runWithShortestClientWaits,
+  testedActionsOf,
+  violatesEffectWorks,
+  withPointsOfLongerWaits,
+} from './gap-search.ts';
 import { hasPassed, type RunSummary } from './run.ts';
-import { shapeOf } from './tree/tree.ts';
+import { callSequenceOf } from './tree/tree.ts';
 
 interface RootOptions {
-  readonly gaps?: Gaps;
+  readonly gaps?: ClientWaits;
   /** Only in a replay: the ids of the points of the saved failures. */
   readonly replayedPoints?: readonly string[] | undefined;
 }
@@ -38,8 +44,8 @@ export async function runRoot(
   /** A file without actions has one run. */
   const actions = spec.actions.length === 0 ? [undefined] : testedActionsOf(spec, gaps);
   const runAllActions = (pollingTransactions: readonly string[]) =>
-    pooled(actions, jobs, (action) =>
-      runAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, runOnce),
+    mapInWorkerPool(actions, jobs, (action) =>
+      runWithShortestClientWaits({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, runOnce),
     );
   const firstRuns = await runAllActions([]);
   /** A poller is recognized only at the end of a run, when its commits have been numbered as points. So the runs are made again. */
@@ -58,7 +64,8 @@ export async function runRoot(
   const withShortestWaits = joinRuns(runs);
   /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
   const startedJobs = Math.min(jobs, actions.length);
-  const root = withShortestWaits && (await withLaterGaps(withShortestWaits, runs, spec, startedJobs, runOnce));
+  const root =
+    withShortestWaits && (await withPointsOfLongerWaits(withShortestWaits, runs, spec, startedJobs, runOnce));
   if (root === undefined || !hasPassed(root)) return root;
   return withPreparedRequests(root, spec, startedJobs, runOnce, options);
 }
@@ -75,14 +82,14 @@ async function withCancelAsRival(
   options: RootOptions,
 ): Promise<RunSummary | undefined> {
   const cancel = testedActionsOf(spec, failed.gaps).find(({ name }) => name === failed.firstRefused);
-  if (!doesNotWork(failed) || cancel === undefined) return undefined;
-  const gaps: Gaps = { ...failed.gaps, [cancel.name]: 'running' };
+  if (!violatesEffectWorks(failed) || cancel === undefined) return undefined;
+  const gaps: ClientWaits = { ...failed.gaps, [cancel.name]: 'running' };
   for (const action of spec.actions.filter((each) => undoesAction(cancel, each))) {
-    const trial = await runOnce({ schedule: [], root: undefined, action, beside: cancel.name, gaps });
+    const trial = await runOnce({ schedule: [], root: undefined, action, preparedRequestName: cancel.name, gaps });
     if (trial?.acceptedActions?.includes(cancel.name) !== true) continue;
     const root = await runRoot(spec, jobs, runOnce, { ...options, gaps });
     const answers = trial.answers.filter((signature) => signature.startsWith(`${cancel.name}.`));
-    const limit = unseen('cancel-as-rival', { cancel: cancel.name, action: action.name });
+    const limit = notSeenLine('cancel-as-rival', { cancel: cancel.name, action: action.name });
     return root && { ...root, answers: [...root.answers, ...answers], unseen: [...(root.unseen ?? []), limit] };
   }
   return undefined;
@@ -97,7 +104,7 @@ const pollingTransactionsOf = (runs: readonly RunSummary[]): string[] => [
  * record, and a store that nobody uses doubles nothing.
  */
 function mayExplain(
-  { id }: Miss,
+  { id }: MissedName,
   { rule, effect }: RunSummary['harms'][number],
   { effects, books, installed }: Spec,
 ): boolean {
@@ -112,7 +119,9 @@ function mayExplain(
 /** A program that fails without faults is not blamed if a name in the file, likely misspelt, may explain all its violations. */
 function excusedIfMisspelt(failed: RunSummary, runs: readonly RunSummary[], spec: Spec): RunSummary {
   const names = { found: runs.flatMap((run) => run.names.found), missed: failed.names.missed };
-  const miss = missedIn([names]).find((each) => failed.harms.every((finding) => mayExplain(each, finding, spec)));
+  const miss = namesMissedInAllRuns([names]).find((each) =>
+    failed.harms.every((finding) => mayExplain(each, finding, spec)),
+  );
   if (miss?.isDecisive !== true || failed.broken.length === 0) return { ...failed, names };
   const finding = failed.harms.find(({ rule }) => rule === 'EFFECT-WORKS');
   const consequence = finding === undefined ? '' : `. It may only follow from this: ${finding.harm}; ${finding.cause}`;
@@ -152,8 +161,10 @@ async function withPreparedRequests(
       .filter((request) => request.faults.length > 0 && needsPreparation(request, action, spec))
       .map((request): Pair => ({ action, request })),
   );
-  const prepared = await pooled(pairs.filter(isNeeded), jobs, (pair) => runPrepared(pair, root, spec, runOnce));
-  const isReplaced = (point: Point) => prepared.some(({ pair }) => isPointOf(pair, point.id));
+  const prepared = await mapInWorkerPool(pairs.filter(isNeeded), jobs, (pair) =>
+    runPrepared(pair, root, spec, runOnce),
+  );
+  const isReplaced = (point: InjectionPoint) => prepared.some(({ pair }) => isPointOf(pair, point.id));
   return {
     ...root,
     points: [...root.points.filter((point) => !isReplaced(point)), ...prepared.flatMap(({ points }) => points)],
@@ -172,7 +183,7 @@ async function runPrepared(pair: Pair, root: RunSummary, spec: Spec, runOnce: Ru
   const canBeSent = concurrentRequestsFor(action, spec, root).some(({ name }) => name === request.name);
   if (!canBeSent) return { pair, points: [], tables: {}, warnings: [] };
 
-  const run = await runOnce({ schedule: [], root, action, beside: request.name });
+  const run = await runOnce({ schedule: [], root, action, preparedRequestName: request.name });
   if (run === undefined || run.unjudged !== null) return undefined;
   const points = run.points.filter(({ id }) => isPointOf(pair, id));
   const neverMet = `${request.name} never met ${action.name}: beside it,`;
@@ -180,7 +191,7 @@ async function runPrepared(pair: Pair, root: RunSummary, spec: Spec, runOnce: Ru
   const isExpectedToMeet = request.kind !== 'other customer' || request.action === action;
   if (run.points.length === 0 && isExpectedToMeet)
     warnings.push(remark('request-not-sent', `${neverMet} a step or an action before ${action.name} is refused`));
-  else if (request.isLate && points.length === 0)
+  else if (request.isLateWebhook && points.length === 0)
     warnings.push(remark('request-not-sent', `${neverMet} no such webhook came about`));
   return { pair, points, tables: run.tables, warnings };
 }
@@ -200,7 +211,7 @@ function joinRuns(runs: readonly RunSummary[]): RunSummary | undefined {
     first && {
       ...first,
       points: runs.flatMap(({ points }) => points),
-      shapes: runs.map(shapeOf),
+      shapes: runs.map(callSequenceOf),
       deeds: Object.assign({}, ...runs.map(({ deeds }) => deeds)),
       polled: runs.flatMap(({ polled = [] }) => polled),
       pollingTransactions: pollingTransactionsOf(runs),

@@ -5,14 +5,14 @@
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import { parsePoint } from '../history/points.ts';
 import type { RunSummary } from './run.ts';
-import type { Node } from './tree/tree.ts';
+import type { ScheduleWithRun } from './tree/tree.ts';
 
 /** The scope of a point, which is the part of its id before the slash, begins with the name of the resource. */
 const resourceAt = (point: string): string | undefined => parsePoint(point).scope.split('.')[0];
 
 /** The case `id` is about the resource `name`, and needs one of these `faults`, if any are given. */
 export function hasExercised(
-  { run, schedule }: Node<RunSummary>,
+  { run, schedule }: ScheduleWithRun<RunSummary>,
   id: string,
   name: string | null,
   faults?: readonly FaultName[],

@@ -14,8 +14,8 @@ import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import { CLIENT_VARIANTS } from '../drivers/run-options.ts';
 import { lastingWriteSchema } from '../history/edges.ts';
-import { gapsSchema } from '../history/gaps.ts';
-import { isAtTransaction } from '../history/points.ts';
+import { clientWaitsSchema } from '../history/gaps.ts';
+import { isAtSqliteTransaction } from '../history/points.ts';
 import { unseenSchema } from '../history/unseen.ts';
 import { searchedRunSchema } from './tree/tree.ts';
 
@@ -32,17 +32,17 @@ const writerSchema = z.object({
   /** The file's `recover` command has made it. */
   isOfRecover: z.boolean(),
 });
-export type Writer = z.infer<typeof writerSchema>;
+export type EffectWritingCall = z.infer<typeof writerSchema>;
 
 const laterGapSchema = z.object({
-  gaps: gapsSchema,
+  gaps: clientWaitsSchema,
   /** The ids of the points that a run with these gaps has, and of those that no earlier gap has. */
   points: z.array(z.string()),
   ownPoints: z.array(z.string()),
   /** The program has had the turns that the gap asks for, and has then refused no request. */
   isServedAfterTurn: z.boolean(),
 });
-export type LaterGap = z.infer<typeof laterGapSchema>;
+export type LongerClientWait = z.infer<typeof laterGapSchema>;
 
 /** Journals store runs, so a field keeps its name, and a new one is optional. */
 export const runSchema = searchedRunSchema.extend({
@@ -86,7 +86,7 @@ export const runSchema = searchedRunSchema.extend({
   requestMs: z.record(z.string(), z.number()).optional(),
   jobTimes: z.object({ pickupMs: z.number(), workMs: z.number() }).optional(),
   /** Only of the run without faults: the shortest gaps at which its requests succeed, and the longer ones that were tried (`gap-search.ts`). */
-  gaps: gapsSchema.optional(),
+  gaps: clientWaitsSchema.optional(),
   laterGaps: z.array(laterGapSchema).optional(),
   /** The program has had fewer turns than one of the run's gaps asks for. */
   isGapTooLong: z.boolean().optional(),
@@ -181,4 +181,5 @@ export const findingFor = (id: string, { harms }: RunSummary) => harms.find((fin
 export const hasPassed = (run: RunSummary | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
 
 /** A transaction of SQLite was one of its fault points. */
-export const hasSeenTransactions = ({ points }: RunSummary): boolean => points.some(({ id }) => isAtTransaction(id));
+export const hasSqliteFaultPoint = ({ points }: RunSummary): boolean =>
+  points.some(({ id }) => isAtSqliteTransaction(id));

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Followers } from '../../../conformance/harness/clock/followers.ts';
 import { SharedClock } from '../../../conformance/harness/clock/shared-clock.ts';
-import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
+import type { ClockStepSize } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { within } from '../../../conformance/io/clock.ts';
@@ -19,24 +19,24 @@ import { removeFolder, startJanitor } from '../../../conformance/io/launch/janit
 import { killLeftoverProcesses } from '../../../conformance/io/launch/process.ts';
 import { realProcess } from '../../../conformance/io/real-process.ts';
 import { Slots } from '../../../conformance/kit/slots.ts';
-import { RESTLESS } from '../clock/scheduler.ts';
-import type { Watcher } from '../drivers/run-options.ts';
+import { NEVER_IDLE_REASON } from '../clock/scheduler.ts';
+import type { OutgoingCallWatcher } from '../drivers/run-options.ts';
 import { parsePoint } from '../history/points.ts';
 import { Site } from '../sandbox/site.ts';
-import { doesNotWork, type RunOnce, runAtItsGaps } from './gap-search.ts';
+import { runWithFollowUps } from './follow-ups.ts';
+import { type RunOnce, runWithClientWaitsOfPoint, violatesEffectWorks } from './gap-search.ts';
 import { InstalledServers } from './installed.ts';
 import { Job, type JobOptions, type RunRequest } from './job.ts';
-import { confirmShortestJump, hasOpenJump, searchJumps } from './jumps.ts';
+import { confirmShortestJump, hasJumpWithoutLength, searchJumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
 import { runWithLongOutageIfNeeded } from './outages.ts';
-import { betterOf, judgedWithoutFence, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts';
-import { isReused, Reuse } from './reuse.ts';
+import { chooseVirtualOrRealTimeRun, judgedWithoutFence, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts';
+import { allowsProcessReuse, ProcessReuse } from './reuse.ts';
 import { runRoot } from './root.ts';
 import { hasPassed, type RunSummary } from './run.ts';
-import { runWithSequels } from './sequels.ts';
 import { SqliteSupport } from './sqlite.ts';
-import { stallTimeOf, unlessStalled } from './stalls.ts';
-import type { Purpose } from './tree/tree-search.ts';
+import { rejectIfHarnessStalls, stallTimeOf } from './stalls.ts';
+import type { RunPurpose } from './tree/tree-search.ts';
 
 export interface ScheduleRunnerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
@@ -56,7 +56,7 @@ export interface ScheduleRunnerOptions extends Pick<JobOptions, 'open'> {
   /** How many runs may go on at the same time. */
   readonly jobs?: number;
   readonly signal?: AbortSignal | undefined;
-  readonly watcher?: Watcher;
+  readonly watcher?: OutgoingCallWatcher;
   readonly supervisor?: JobOptions['supervisor'];
 }
 
@@ -91,7 +91,7 @@ export class ScheduleRunner {
   /** Why the clock is not used, as far as the options, the file or the run without faults have shown that. */
   private knownWhyRealTime: string | undefined;
   private readonly processor = { isAlwaysBusy: false };
-  private readonly reuse: Reuse | undefined;
+  private readonly reuse: ProcessReuse | undefined;
   private readonly sqlite: SqliteSupport | undefined;
 
   constructor(options: ScheduleRunnerOptions) {
@@ -99,7 +99,7 @@ export class ScheduleRunner {
     this.options = options;
     this.installed = new InstalledServers(spec, this.folder);
     this.knownWhyRealTime = options.whyRealTime ?? whyClockCannotWork(spec);
-    this.reuse = mayReuse && isReused(spec) ? new Reuse() : undefined;
+    this.reuse = mayReuse && allowsProcessReuse(spec) ? new ProcessReuse() : undefined;
     this.sqlite = options.watchesSqlite === true ? new SqliteSupport() : undefined;
     /** This cleans up if the harness exits before `close` is called. */
     realProcess.once('exit', this.removeAll);
@@ -112,7 +112,7 @@ export class ScheduleRunner {
   readonly play = async (
     schedule: FaultSchedule,
     root: RunSummary | undefined,
-    purpose: Purpose = 'search',
+    purpose: RunPurpose = 'search',
     traced?: string,
   ): Promise<RunSummary | undefined> => {
     const { spec } = this.options;
@@ -122,7 +122,7 @@ export class ScheduleRunner {
         ? this.runWithoutFaults({ traced, isRealTime }, purpose)
         : this.runSchedule({ schedule, root, traced, isRealTime }, purpose);
 
-    this.sqlite?.follow(root);
+    this.sqlite?.watchIfRootDid(root);
     this.knownWhyRealTime ??= root?.whyRealTime ?? root?.unclocked;
     const whyRealTime = this.whyRealTime();
     const run = await runInMode(false);
@@ -132,7 +132,7 @@ export class ScheduleRunner {
 
     /** A file that does not ask for the clock must not be left without a verdict because of it. */
     const isClockOptional = spec.written.clock === undefined;
-    if (isClockOptional && this.processor.isAlwaysBusy) this.knownWhyRealTime ??= RESTLESS;
+    if (isClockOptional && this.processor.isAlwaysBusy) this.knownWhyRealTime ??= NEVER_IDLE_REASON;
     /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
     if (this.whyRealTime() !== undefined) return this.play(schedule, root, purpose, traced);
     if (run.behindFence !== undefined) {
@@ -144,7 +144,7 @@ export class ScheduleRunner {
     const awaitsConfirmation = purpose !== 'confirm' && run.broken.length > 0;
     if (!isClockOptional || awaitsConfirmation || traced !== undefined || !mayWorkInRealTime(run, isRoot)) return run;
 
-    const chosen = betterOf(run, await runInMode(true), isRoot);
+    const chosen = chooseVirtualOrRealTimeRun(run, await runInMode(true), isRoot);
     if (isRoot) this.knownWhyRealTime ??= chosen.whyRealTime;
     return chosen;
   };
@@ -167,7 +167,7 @@ export class ScheduleRunner {
     this.removeAll();
   }
 
-  private async runWithoutFaults(options: Partial<RunRequest>, purpose: Purpose): Promise<RunSummary | undefined> {
+  private async runWithoutFaults(options: Partial<RunRequest>, purpose: RunPurpose): Promise<RunSummary | undefined> {
     if (purpose === 'confirm')
       return this.confirmRoot(options, options.isRealTime === true ? undefined : this.failedRunOfRoot);
 
@@ -175,13 +175,14 @@ export class ScheduleRunner {
     const root = await this.runRootIn('coarse', options, (failedRun) => failed.push(failedRun));
     const runRequest = failed.find(({ run }) => run.harms === root?.harms)?.runRequest;
     /** A request counts as refused only if it is refused at every gap, so one run cannot confirm a refusal. */
-    if (root !== undefined && runRequest !== undefined && !doesNotWork(root)) this.failedRunOfRoot = { runRequest, run: root };
+    if (root !== undefined && runRequest !== undefined && !violatesEffectWorks(root))
+      this.failedRunOfRoot = { runRequest, run: root };
     /** A failure that is blamed on a name in the effects file (`adapter`) needs a confirmation too, and the search will not ask for one. */
     return failed.length > 0 && root?.blame === 'adapter' ? this.confirmRoot(options) : root;
   }
 
   private runRootIn(
-    grain: Grain,
+    grain: ClockStepSize,
     options: Partial<RunRequest>,
     onFailureUnderClock?: (failedRun: FailedRun) => void,
   ): Promise<RunSummary | undefined> {
@@ -197,8 +198,10 @@ export class ScheduleRunner {
 
   /** Repeats the run that has failed, if it is known, and otherwise all runs without faults in exact steps. */
   private async confirmRoot(options: Partial<RunRequest>, failedRun?: FailedRun): Promise<RunSummary | undefined> {
-    const runIn = (grain: Grain) => this.runRootIn(grain, options);
-    const again = await (failedRun === undefined ? runIn('exact') : this.confirm({ ...failedRun.runRequest, ...options }));
+    const runIn = (grain: ClockStepSize) => this.runRootIn(grain, options);
+    const again = await (failedRun === undefined
+      ? runIn('exact')
+      : this.confirm({ ...failedRun.runRequest, ...options }));
     if (again === undefined) return undefined;
     if (failedRun !== undefined && isDeepStrictEqual(again.broken, failedRun.run.broken)) {
       const { names, sqlite } = failedRun.run;
@@ -213,7 +216,7 @@ export class ScheduleRunner {
   }
 
   /** A confirmation begins with the run that has failed. The other runs of the schedule follow only if that does not fail again. */
-  private async runSchedule(request: RunRequest, purpose: Purpose): Promise<RunSummary | undefined> {
+  private async runSchedule(request: RunRequest, purpose: RunPurpose): Promise<RunSummary | undefined> {
     const { spec } = this.options;
     const { scope } = parsePoint(request.schedule[0]?.at ?? '');
     const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
@@ -223,27 +226,36 @@ export class ScheduleRunner {
     if (again?.broken.some((id) => failedRun?.run.broken.includes(id))) return again;
 
     const runForPurpose: RunOnce = async (runRequest) => {
-      if (purpose === 'confirm') return isDeepStrictEqual(runRequest, failedRun?.runRequest) ? again : this.confirm(runRequest);
+      if (purpose === 'confirm')
+        return isDeepStrictEqual(runRequest, failedRun?.runRequest) ? again : this.confirm(runRequest);
       const run = await this.search(runRequest, purpose === 'reach');
-      if (run !== undefined && run.broken.length > 0) this.failedRuns.set(scheduleText(runRequest.schedule), { runRequest, run });
+      if (run !== undefined && run.broken.length > 0)
+        this.failedRuns.set(scheduleText(runRequest.schedule), { runRequest, run });
       return run;
     };
     const runWithOutages: RunOnce = (runRequest) => runWithLongOutageIfNeeded(runRequest, spec, runForPurpose);
-    return runAtItsGaps({ ...request, action }, this.isReplay, (runRequest) => runWithSequels(runRequest, runWithOutages));
+    return runWithClientWaitsOfPoint({ ...request, action }, this.isReplay, (runRequest) =>
+      runWithFollowUps(runRequest, runWithOutages),
+    );
   }
 
   private search(runRequest: RunRequest, needsNewStart = false): Promise<RunSummary | undefined> {
-    if (hasOpenJump(runRequest.schedule))
+    if (hasJumpWithoutLength(runRequest.schedule))
       return searchJumps(runRequest.schedule, (schedule) => this.runOnJob({ ...runRequest, schedule }, needsNewStart));
     /** The jump of a saved failure was measured in small steps. */
     const hasSavedJump = runRequest.schedule.some(({ ms }) => ms !== undefined);
-    return this.runOnJob({ ...runRequest, grain: runRequest.root?.grain ?? (hasSavedJump ? 'medium' : 'coarse') }, needsNewStart);
+    return this.runOnJob(
+      { ...runRequest, grain: runRequest.root?.grain ?? (hasSavedJump ? 'medium' : 'coarse') },
+      needsNewStart,
+    );
   }
 
   /** Repeats a run on a new start and in exact steps. `failed` is the run that is to be confirmed. It is absent if that run came from a journal. */
   private async confirm(runRequest: RunRequest, failed?: RunSummary): Promise<RunSummary | undefined> {
     const runExactly = (schedule: FaultSchedule) => this.runOnJob({ ...runRequest, schedule, grain: 'exact' }, true);
-    const searched = hasOpenJump(runRequest.schedule) ? (failed ?? (await this.search(runRequest))) : undefined;
+    const searched = hasJumpWithoutLength(runRequest.schedule)
+      ? (failed ?? (await this.search(runRequest)))
+      : undefined;
     const failingMs = hasPassed(searched) ? undefined : searched?.time?.jumpMs;
     if (failingMs === undefined) return runExactly(runRequest.schedule);
     const play = (schedule: FaultSchedule) => this.runOnJob({ ...runRequest, schedule }, false);
@@ -280,14 +292,14 @@ export class ScheduleRunner {
     const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
     this.spareJobs ??= this.startSpareJobs();
     const running = this.runOn(job, runRequest, needsNewStart).finally(() => this.idleJobs.push(job));
-    return unlessStalled(running, job, stallTimeOf(this.options.spec));
+    return rejectIfHarnessStalls(running, job, stallTimeOf(this.options.spec));
   }
 
   private async runOn(job: Job, runRequest: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
     const run =
       this.reuse === undefined || runRequest.root === undefined || runRequest.isRealTime === true
         ? await job.runFresh(runRequest)
-        : await this.reuse.play(job, runRequest, runRequest.root, needsNewStart || this.isReplay);
+        : await this.reuse.runWithReuse(job, runRequest, runRequest.root, needsNewStart || this.isReplay);
     return run && (await withMissingSync(run, job, runRequest, this.culprits));
   }
 

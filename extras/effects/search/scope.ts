@@ -4,13 +4,13 @@
  * network namespace of its own, and `cutsPower` that `--power-loss` was given.
  */
 
-import { lengthText, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
+import { durationAsText, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import { longestMessageDelayOf, retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import { PROGRAM_KINDS } from '../../../conformance/harness/effects-file/reader/program-kinds.ts';
 import {
   databasesOf,
   formOf,
-  hasCheck,
+  hasSomethingToCheck,
   hasWorker,
   isBroker,
   routeOf,
@@ -19,15 +19,15 @@ import {
 } from '../../../conformance/harness/effects-file/spec.ts';
 import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../../conformance/harness/search/faults.ts';
 import { caseId, RULE, RULES } from '../check/rules/index.ts';
-import { jobsOf } from '../clock/jobs.ts';
+import { scheduledJobsOf } from '../clock/jobs.ts';
 import { RACE_FAULTS } from '../drivers/concurrent-requests.ts';
 import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
 import { faultedPortsOf, hasRedis } from '../file/queries.ts';
-import { inOrderOfReport, type Unseen, unseen, unseenText } from '../history/unseen.ts';
-import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import { inOrderOfReport, type NotSeenLine, notSeenLine, unseenText } from '../history/unseen.ts';
+import { CAN_IDENTIFY_CALLING_PROCESS } from '../sandbox/callers.ts';
 import { effortOf } from './effort.ts';
 import type { EffectsPlan } from './plan.ts';
-import { isReused } from './reuse.ts';
+import { allowsProcessReuse } from './reuse.ts';
 
 export function scopeOf(
   spec: Spec,
@@ -40,7 +40,7 @@ export function scopeOf(
   return {
     subject: spec.ownServices.length > 1 ? 'system' : PROGRAM_KINDS[spec.kind].title,
     cases: [...new Set(cases)],
-    ...(!hasCheck(spec) && { lacksCheck: true }),
+    ...(!hasSomethingToCheck(spec) && { lacksCheck: true }),
     canPrepare: canPrepare(spec),
     limitations: lines.map(unseenText),
     unseen: [...lines],
@@ -56,7 +56,7 @@ function canPrepare({ server, effects }: Spec): boolean | null {
 }
 
 /** Returns every line that may apply. After the search, `not-seen.ts` drops those that the runs have refuted. */
-function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonly Unseen[] {
+function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonly NotSeenLine[] {
   const { server, installed, actions, services, effects } = spec;
   const [database] = databasesOf(spec);
   const hasStatements = database !== undefined || hasRedis(spec);
@@ -70,16 +70,16 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
     ...limitsOfSandboxes(spec),
     ...excludedFaultsOf(spec, cutsPower),
     ...limitsOfClock(spec),
-    unseen('uncounted-writes', { more: cutsPower ? '' : `, ${crashes}and fsync without --power-loss` }),
-    unseen('counted-sleeps'),
-    unseen('late-work'),
-    unseen('strict-profile'),
-    unseen('fixed-orders'),
+    notSeenLine('uncounted-writes', { more: cutsPower ? '' : `, ${crashes}and fsync without --power-loss` }),
+    notSeenLine('counted-sleeps'),
+    notSeenLine('late-work'),
+    notSeenLine('strict-profile'),
+    notSeenLine('fixed-orders'),
   ];
-  const addIf = (applies: boolean, ...line: Parameters<typeof unseen>) => {
-    if (applies) lines.push(unseen(...line));
+  const addIf = (applies: boolean, ...line: Parameters<typeof notSeenLine>) => {
+    if (applies) lines.push(notSeenLine(...line));
   };
-  addIf(hasWorker(spec), CAN_TELL_CALLERS ? 'no-job' : 'unknown-callers');
+  addIf(hasWorker(spec), CAN_IDENTIFY_CALLING_PROCESS ? 'no-job' : 'unknown-callers');
   addIf(spec.ownServices.some(({ kind }) => kind === 'worker') && hasRedis(spec), 'blocking-pop');
   addIf(formOf(spec) !== 'script', 'only-written-requests');
   addIf(!isContained, 'uncontained');
@@ -96,7 +96,7 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
     what: `${installed.some(({ kind }) => kind === 'mysql') ? 'one statement, ' : ''}a stored procedure`,
   });
   addIf(actions.length > 1, 'longer-orders');
-  addIf(isReused(spec), 'cold-process');
+  addIf(allowsProcessReuse(spec), 'cold-process');
   addIf(mocked.length > 0, 'mocks', { services: mocked.join(', '), are: mocked.length === 1 ? 'is' : 'are' });
   addIf(hasUncountedAmounts, 'amounts');
   addIf(spec.recover === undefined, 'repairs', {
@@ -105,17 +105,21 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
   return inOrderOfReport(lines);
 }
 
-function limitsOfPorts(spec: Spec, isContained: boolean): readonly Unseen[] {
+function limitsOfPorts(spec: Spec, isContained: boolean): readonly NotSeenLine[] {
   const why = isContained ? 'the file exempts it' : 'the program was not contained';
   return (spec.allow ?? []).flatMap((port) => {
-    if (typeof port === 'string') return unseen('socket', { path: port });
-    if (!faultedPortsOf(spec, isContained).includes(port)) return unseen('port-left-out', { port, why });
+    if (typeof port === 'string') return notSeenLine('socket', { path: port });
+    if (!faultedPortsOf(spec, isContained).includes(port)) return notSeenLine('port-left-out', { port, why });
     const facts = { port, most: MAX_EXCHANGES };
-    return [unseen('port-without-faults', { port }), unseen('port-by-order', facts), unseen('port-by-size', facts)];
+    return [
+      notSeenLine('port-without-faults', { port }),
+      notSeenLine('port-by-order', facts),
+      notSeenLine('port-by-size', facts),
+    ];
   });
 }
 
-function limitsOfSystem(spec: Spec): readonly Unseen[] {
+function limitsOfSystem(spec: Spec): readonly NotSeenLine[] {
   const { ownServices, installed } = spec;
   /** An MCP server is the first service, and cannot have replicas. */
   const replicable = spec.kind === 'mcp' ? ownServices.slice(1) : ownServices;
@@ -124,8 +128,8 @@ function limitsOfSystem(spec: Spec): readonly Unseen[] {
   );
   const neverRestarted = installed.filter((each) => isBroker(each) && !each.has?.includes('restart'));
   return [
-    ...(single.length > 0 ? [unseen('no-replica', { services: single.map(({ name }) => name).join(', ') })] : []),
-    ...neverRestarted.map(({ name }) => unseen('broker-restart', { broker: name })),
+    ...(single.length > 0 ? [notSeenLine('no-replica', { services: single.map(({ name }) => name).join(', ') })] : []),
+    ...neverRestarted.map(({ name }) => notSeenLine('broker-restart', { broker: name })),
   ];
 }
 
@@ -133,14 +137,14 @@ function limitsOfSystem(spec: Spec): readonly Unseen[] {
  * A `sandbox` is a real service in place of a mock. If it returns a known id, the harness assumes that it has deduplicated the request. Only a book can show
  * that.
  */
-function limitsOfSandboxes({ services, effects, books }: Spec): readonly Unseen[] {
+function limitsOfSandboxes({ services, effects, books }: Spec): readonly NotSeenLine[] {
   return services
     .filter(({ sandbox }) => sandbox !== undefined)
     .flatMap(({ name: service }) => {
       const unbooked = effects.filter(({ at, name }) => at === service && !books.some((book) => book.name === name));
       return [
-        ...unbooked.map(({ name }) => unseen('counted-by-responses', { effect: name, service })),
-        unseen('never-killed', { service }),
+        ...unbooked.map(({ name }) => notSeenLine('counted-by-responses', { effect: name, service })),
+        notSeenLine('never-killed', { service }),
       ];
     });
 }
@@ -161,7 +165,7 @@ function requestsOfClient({ given, actions, clientNotes = [] }: Spec): string {
 }
 
 /** Lists the faults that are excluded, or those that are tried if that list is shorter. */
-function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly Unseen[] {
+function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly NotSeenLine[] {
   const excluded = [...new Set([spec, ...spec.effects].flatMap(({ without = [] }) => without))];
   if (excluded.length === 0) return [];
   const tried = [...FAULT_NAMES, ...(cutsPower ? SYNC_FAULT_NAMES : [])].filter((fault) => !excluded.includes(fault));
@@ -169,25 +173,26 @@ function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly Unseen[] {
   const races = RACE_FAULTS.filter((fault) => excluded.includes(fault));
   return [
     tried.length < excluded.length
-      ? unseen('selected-faults', { faults: tried.join(', ') || 'none' })
-      : unseen('excluded-faults', { faults: excluded.join(', ') }),
-    ...(hasDelays && races.length > 0 ? [unseen('excluded-races', { faults: races.join(', ') })] : []),
+      ? notSeenLine('selected-faults', { faults: tried.join(', ') || 'none' })
+      : notSeenLine('excluded-faults', { faults: excluded.join(', ') }),
+    ...(hasDelays && races.length > 0 ? [notSeenLine('excluded-races', { faults: races.join(', ') })] : []),
   ];
 }
 
-function limitsOfClock(spec: Spec): readonly Unseen[] {
+function limitsOfClock(spec: Spec): readonly NotSeenLine[] {
   const { clock } = spec;
-  if (clock === undefined) return [unseen(hasWorker(spec) || jobsOf(spec).length > 0 ? 'timers' : 'timeouts')];
-  const wait = lengthText(longestMessageDelayOf(spec));
-  const repeat = lengthText(Math.min(retryWindowOf(spec), msOf(clock)));
-  return [unseen('long-timers', { clock }), unseen('long-waits', { wait, repeat })];
+  if (clock === undefined)
+    return [notSeenLine(hasWorker(spec) || scheduledJobsOf(spec).length > 0 ? 'timers' : 'timeouts')];
+  const wait = durationAsText(longestMessageDelayOf(spec));
+  const repeat = durationAsText(Math.min(retryWindowOf(spec), msOf(clock)));
+  return [notSeenLine('long-timers', { clock }), notSeenLine('long-waits', { wait, repeat })];
 }
 
 /**
  * Returns the facts for the line `between-writes`. Without `database` the harness does not see the program's writes. `--power-loss` sees enough of them to
  * inject kills.
  */
-function betweenWrites(spec: Spec, isContained: boolean, cutsPower: boolean): Unseen['facts'] {
+function betweenWrites(spec: Spec, isContained: boolean, cutsPower: boolean): NotSeenLine['facts'] {
   const [what, faults] = cutsPower ? ['races', 'rivals'] : ['races and kills', 'rivals and kills'];
   const ports = faultedPortsOf(spec, isContained).length > 0 ? ', and at the ports under "allow"' : '';
   return {

@@ -6,18 +6,18 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { DriverOptions } from '../../../conformance/harness/search/driver.ts';
+import type { SearchDriverOptions } from '../../../conformance/harness/search/driver.ts';
 import { type Injection, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Supervisor, supervisorProgram } from '../../../conformance/io/power/supervisor-program.ts';
 import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
 import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import { isOfResource } from '../history/points.ts';
-import { withoutConsequences } from './failed-case.ts';
-import type { Stop } from './levels.ts';
+import { withoutImpliedFailures } from './failed-case.ts';
+import type { SearchStopReason } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
-import { prunedSingles } from './pruning.ts';
-import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
+import { prunedSingleFaults } from './pruning.ts';
+import { POWER_LOSS_REASON, REAL_TIME_FLAG_REASON } from './real-time.ts';
 import { withRenumbering } from './renumbering.ts';
 import { type EffectsResult, resultOf } from './result.ts';
 import { caseIdOf, type RunSummary, runSchema } from './run.ts';
@@ -25,10 +25,10 @@ import { ScheduleRunner } from './runner.ts';
 import { hasFaultsForSqlite } from './sqlite.ts';
 import { withTracedFailures } from './tracing.ts';
 import { type Shard, withFailuresOf } from './tree/shards.ts';
-import type { Node } from './tree/tree.ts';
+import type { ScheduleWithRun } from './tree/tree.ts';
 import { searchTree, type TreeOptions } from './tree/tree-search.ts';
 
-export interface EffectsSearchOptions extends Required<DriverOptions> {
+export interface EffectsSearchOptions extends Required<SearchDriverOptions> {
   readonly spec: Spec;
   /** The folder of the effects file. */
   readonly here: string;
@@ -58,9 +58,9 @@ function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<RunSummary>, 'play'>
     ...(lacksCheck && { depth: 0 }),
     runSchema,
     causesOf: ({ harms }) => harms.map((finding) => `${caseIdOf(finding)} ${finding.reason.code}`),
-    prunedSingles,
+    prunedSingles: prunedSingleFaults,
     comesLast,
-    telling: withoutConsequences,
+    failuresWorthShowing: withoutImpliedFailures,
     ...(only === null ? {} : { only: only.map(({ steps }) => steps) }),
   };
 }
@@ -82,8 +82,8 @@ function supervisorFor({ written: { clock } }: Spec): Supervisor {
 }
 
 function whyRealTimeFor({ realTime, powerLoss }: EffectsPlan, { written: { clock } }: Spec): string | undefined {
-  if (realTime === true) return BY_FLAG;
-  return powerLoss === true && clock === undefined ? FOR_POWER_LOSS : undefined;
+  if (realTime === true) return REAL_TIME_FLAG_REASON;
+  return powerLoss === true && clock === undefined ? POWER_LOSS_REASON : undefined;
 }
 
 const BUDGET_USED_UP = 'the time budget was used up';
@@ -92,7 +92,7 @@ const SHARE_OF_SEARCH = 0.9;
 
 /** Follows a search: tells the user how far it is, and decides when it has done enough. */
 class Progress {
-  stop: Stop = null;
+  stop: SearchStopReason = null;
   private readonly options: EffectsSearchOptions;
   private readonly jobs: number;
   private readonly began = preciseTime();
@@ -119,7 +119,7 @@ class Progress {
     return this.stop !== null;
   };
 
-  readonly seen = ({ schedule, run }: Node<RunSummary>): void => {
+  readonly seen = ({ schedule, run }: ScheduleWithRun<RunSummary>): void => {
     for (const finding of run.harms.filter((each) => !this.seenCases.has(caseIdOf(each)))) {
       this.seenCases.add(caseIdOf(finding));
       this.options.found?.(`${finding.harm} (${scheduleText(schedule)})`);
@@ -127,7 +127,7 @@ class Progress {
   };
 
   /** `done` and `planned` count the schedules of the current level. */
-  readonly played = ({ schedule, run }: Node<RunSummary>, done: number, planned: number): void => {
+  readonly played = ({ schedule, run }: ScheduleWithRun<RunSummary>, done: number, planned: number): void => {
     if (run.broken.length > 0) this.failedSchedules++;
     for (const id of run.broken) this.failedCases.add(id);
     this.endTimes.push(preciseTime());
@@ -220,7 +220,12 @@ async function runPlan(
     (progress.hasFailure && !isOutOfBudget()) || options.isUrgent?.() === true ? Promise.race([work, overdue]) : work;
   try {
     const { isEnough, seen, played } = progress;
-    const following = { isEnough, seen, played, awaitsConfirmations: options.maxFailures !== undefined } satisfies Partial<TreeOptions<RunSummary>>;
+    const following = {
+      isEnough,
+      onNewFailure: seen,
+      onScheduleDone: played,
+      awaitsConfirmations: options.maxFailures !== undefined,
+    } satisfies Partial<TreeOptions<RunSummary>>;
     const tree = await searchTree<RunSummary>({ ...treeOptionsOf(plan), journal, part, jobs, play, ...following });
     const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: isOutOfBudget() } : progress.stop;
     const tracedTree = await withTracedFailures(tree, { journal, jobs }, (schedule, root, record) =>

@@ -25,7 +25,7 @@ export function edgesIn({ points }: RunSummary): SeenEdge[] {
   return [...edges.values()];
 }
 
-export function whatToCheck({ points }: RunSummary): string {
+export function adviceOnMissingChecks({ points }: RunSummary): string {
   /** Only a statement whose write outlasts a crash gets this fault. */
   const writes = points.filter(({ faults }) => faults.includes('error-before')).map(({ id }) => parsePoint(id).place);
   const stores = [...new Set(writes.flatMap((place) => (statementAt(place) && edgeAt(place)?.split('>')[1]) ?? []))];

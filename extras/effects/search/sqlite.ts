@@ -4,7 +4,7 @@
  * under it only if the run has left a database in the program's folder.
  */
 
-import { allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { faultsNotExcluded, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { supervisorProgram } from '../../../conformance/io/power/supervisor-program.ts';
 import type { RunOnce } from './gap-search.ts';
 import { hasPassed, type RunSummary } from './run.ts';
@@ -12,14 +12,14 @@ import { hasPassed, type RunSummary } from './run.ts';
 const FAILS_UNDER_SUPERVISOR = 'the program works only without the supervisor';
 
 export const hasFaultsForSqlite = (spec: Spec): boolean =>
-  allowed(['kill-before', 'kill-after', 'rival'], spec).length > 0;
+  faultsNotExcluded(['kill-before', 'kill-after', 'rival'], spec).length > 0;
 
 /** A search has one instance. Its jobs read the two public fields in each run. */
 export class SqliteSupport {
   /** The path of the supervisor, while new processes are to run under it. */
   supervisor: string | undefined;
   /** True while the root is made. A run without the supervisor must then look for a database at its end. */
-  isLookedFor = false;
+  looksForDatabase = false;
   /** Why the database that was found cannot be watched. */
   private whyNot: string | undefined;
 
@@ -30,9 +30,11 @@ export class SqliteSupport {
     makeRoot: (runOnce: RunOnce) => Promise<RunSummary | undefined>,
     runOnce: RunOnce,
   ): Promise<RunSummary | undefined> {
-    this.isLookedFor = true;
-    const root = await makeRoot((runRequest) => runOnce(runRequest).then((run) => (this.beginsToWatch(run) ? runOnce(runRequest) : run)));
-    this.isLookedFor = false;
+    this.looksForDatabase = true;
+    const root = await makeRoot((runRequest) =>
+      runOnce(runRequest).then((run) => (this.beginsToWatch(run) ? runOnce(runRequest) : run)),
+    );
+    this.looksForDatabase = false;
     if (root === undefined || this.supervisor === undefined || hasPassed(root))
       return root && this.withSqliteStatus(root);
     this.supervisor = undefined;
@@ -42,7 +44,7 @@ export class SqliteSupport {
   }
 
   /** Switches the supervisor on if the root has used it. This matters for a root that comes from a journal, for which `root` was never called. */
-  follow(root: RunSummary | undefined): void {
+  watchIfRootDid(root: RunSummary | undefined): void {
     if (root?.sqlite?.isWatched === true) this.watch();
   }
 

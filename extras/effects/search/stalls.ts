@@ -22,7 +22,7 @@ export interface Activity {
 }
 
 /** Returns the result of the work. It rejects once a whole `stallMs` has passed without activity, and the caller must then end what the work uses. */
-export async function unlessStalled<T>(work: Promise<T>, activity: Activity, stallMs: number): Promise<T> {
+export async function rejectIfHarnessStalls<T>(work: Promise<T>, activity: Activity, stallMs: number): Promise<T> {
   const wrapped = work.then((value) => ({ value }));
   for (;;) {
     const began = preciseTime();

@@ -9,31 +9,31 @@ import { createHash } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { type CallEvent, callsIn, changesIn } from '../../../conformance/harness/events/events.ts';
 import { hasInterfered, violationBehindFence } from '../../../conformance/harness/fence/verdicts.ts';
-import type { Point } from '../../../conformance/harness/search/injector.ts';
+import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { distinctRemarks, type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { changeText } from '../advice/failure-context.ts';
 import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
 import { check, type Violation } from '../check/check.ts';
 import type { Recording } from '../drivers/driver.ts';
-import { isNeedlessSize } from '../drivers/port-messages.ts';
-import { usualAnswersIn } from '../drivers/response-shapes.ts';
+import { isRedundantPointBySize } from '../drivers/port-messages.ts';
+import { responseSignaturesIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { isLastingWrite, lastingWriteOf, nameOfWrite } from '../history/edges.ts';
 import { hasSucceeded, inOrderOfBeginning, type RunHistory } from '../history/history.ts';
 import { jobTimesIn } from '../history/job-times.ts';
-import { BACKGROUND, kindOfCall, originsOf } from '../history/origins.ts';
-import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
+import { BACKGROUND_ORIGIN, originsOf, stableNameOfCall } from '../history/origins.ts';
+import { edgeAt, parsePoint, portExchangeAt, statementAt } from '../history/points.ts';
 import { endOfTransaction, hasChangedRows, hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
-import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
-import { countedEffectsOf, writersOf } from '../history/writers.ts';
+import { inOrderOfReport, type NotSeenLine, notSeenLine } from '../history/unseen.ts';
+import { callsThatMadeEffect, checkedEffectsOf } from '../history/writers.ts';
 import { writersIn } from './coverage.ts';
 import { withoutNeedlessFaults } from './edge-points.ts';
 import {
+  caseIdOfViolation,
   explanationOf,
   firstOfEachCase,
-  idOf,
   JUDGED_HISTORIES,
   type JudgedHistory,
   judgementOf,
@@ -46,7 +46,7 @@ import type { RunSummary } from './run.ts';
 type Scrub = (text: string) => string;
 
 function scrubberOf(context: RunContext): Scrub {
-  const hideSecrets = context.deployment.credentials.hiding(context.nonce);
+  const hideSecrets = context.deployment.credentials.secretHider(context.nonce);
   return (text) => context.scrubbed(hideSecrets(text));
 }
 
@@ -102,26 +102,26 @@ export function summaryOf(context: RunContext, recording: Recording, history: Ru
     ...writesOf(context, history, scrubbed),
     hasBackground: callsIn(history.events).some(({ phase }) => phase === 'background'),
     pollingTransactions: [...context.polls.pollingTransactions],
-    answers: isFaultless ? usualAnswersIn(history.events) : [],
+    answers: isFaultless ? responseSignaturesIn(history.events) : [],
     jobs: isFaultless ? backgroundKindsIn(history).map(scrubbed) : [],
     tables: context.schedule.length === 0 ? Object.fromEntries(databases.flatMap(({ tables }) => [...tables])) : {},
     orders: recording.ordersByEffect ?? {},
     ...(isFaultless && { requestMs: Object.fromEntries(context.requestMs), gaps: context.gaps }),
     ...(context.schedule.length === 0 && requestsOf(history)),
-    ...(isFaultless && { unknownTimerReads, idleSleepsMs: scheduler.loops.skippedLengthsMs }),
+    ...(isFaultless && { unknownTimerReads, idleSleepsMs: scheduler.sleepLoops.skippedLengthsMs }),
     ...behindFenceIn(context, violations, scrubbed),
-    coveredMs: scheduler.loops.coveredMs,
+    coveredMs: scheduler.sleepLoops.coveredMs,
     ...(problem !== undefined &&
       (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
-    ...(scheduler.isVirtual && context.unanswered.size > 0 && { mayAskLater: true }),
-    ...(context.openVariants.size > 0 && { variants: [...context.openVariants] }),
+    ...(scheduler.isVirtual && context.unansweredRequests.size > 0 && { mayAskLater: true }),
+    ...(context.untriedVariants.size > 0 && { variants: [...context.untriedVariants] }),
     ...(recording.sequels && { sequels: [...recording.sequels] }),
     ...(recording.earlySequels && { earlySequels: [...recording.earlySequels] }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
     ...workerFactsOf(context, history),
     workerStatements: pointsOfTimers(context, history),
-    ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
+    ...(context.path.placesRetriedToOutageLimit.size > 0 && { hasOutlastedOutage: true }),
     ...(scheduler.isVirtual && { time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs } }),
   };
 }
@@ -134,13 +134,16 @@ function behindFenceIn(
 ): Pick<RunSummary, 'behindFence'> {
   if (first === undefined || fence === undefined || !hasInterfered(fence)) return {};
   const remedy = 'write into {dir}, or set "longSkips": true if your jobs may delete all old data there';
-  const warning = violationBehindFence(fence, `${idOf(first)}: ${first.text}`, remedy);
+  const warning = violationBehindFence(fence, `${caseIdOfViolation(first)}: ${first.text}`, remedy);
   return { behindFence: { ...warning, text: scrubbed(warning.text) } };
 }
 
-function unseenIn(context: RunContext, scrubbed: Scrub): Unseen[] {
-  const unanswered = context.scheduler.isVirtual ? [] : [...context.unanswered];
-  const lines = inOrderOfReport([...unanswered.map((request) => unseen('unanswered', { request })), ...context.unseen]);
+function unseenIn(context: RunContext, scrubbed: Scrub): NotSeenLine[] {
+  const unanswered = context.scheduler.isVirtual ? [] : [...context.unansweredRequests];
+  const lines = inOrderOfReport([
+    ...unanswered.map((request) => notSeenLine('unanswered', { request })),
+    ...context.unseen,
+  ]);
   return lines.map(({ code, facts }) => ({
     code,
     facts: Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, scrubbed(fact)])),
@@ -168,13 +171,13 @@ function pointsOf(context: RunContext): RunSummary['points'] {
   const { points } = context.faults.injector;
   const needed = withoutNeedlessFaults(points, context);
   return needed.map((point) => {
-    const isSpared = isAtPoll(point, context) || isNeedlessSize(point, points);
+    const isSpared = isAtPoll(point, context) || isRedundantPointBySize(point, points);
     return { ...point, faults: isSpared ? [] : [...point.faults] };
   });
 }
 
 /** Whether the point is in a later round of a polling loop. The first round keeps its faults. The routine calls of a system are no points at all. */
-const isAtPoll = ({ id, call }: Point, { polls }: RunContext): boolean =>
+const isAtPoll = ({ id, call }: InjectionPoint, { polls }: RunContext): boolean =>
   id !== `${call}#1` && polls.isRepeated(parsePoint(id).place);
 
 /**
@@ -192,7 +195,7 @@ function pointsOfTimers(context: RunContext, history: RunHistory): string[] {
   const writers = writersOfCountedEffects(context, history);
   const callsUpToLastEffect = calls.slice(0, calls.findLastIndex((call) => writers.includes(call)) + 1);
   const upkeep = workerPointsWithoutEffect(context, history).filter((id) => !isAtOneOf(callsUpToLastEffect, id));
-  return [...faults.late].filter((id) => !isAtOneOf(work, id) || upkeep.includes(id));
+  return [...faults.slowTimerPointIds].filter((id) => !isAtOneOf(work, id) || upkeep.includes(id));
 }
 
 function isAtOneOf(calls: readonly CallEvent[], pointId: string): boolean {
@@ -201,12 +204,12 @@ function isAtOneOf(calls: readonly CallEvent[], pointId: string): boolean {
 }
 
 const writersOfCountedEffects = ({ spec, polls }: RunContext, { events }: RunHistory): readonly CallEvent[] =>
-  countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  checkedEffectsOf(spec).flatMap((effect) => callsThatMadeEffect(effect, events, polls.isPoll));
 
 /** The points at those statements of a worker that make no effect that the checker counts. */
 function workerPointsWithoutEffect(context: RunContext, history: RunHistory): string[] {
   const writers = writersOfCountedEffects(context, history);
-  return [...context.faults.ofWorker].filter((id) => {
+  return [...context.faults.workerPointIds].filter((id) => {
     const statement = statementAt(parsePoint(id).place);
     return statement !== undefined && !writers.some(({ label }) => label === statement.label);
   });
@@ -216,7 +219,7 @@ function workerFactsOf(context: RunContext, history: RunHistory): Partial<RunSum
   const { spec, faults, polls, races, isFaultless } = context;
   const { events } = history;
   const pointsOfJobCalls = callsIn(events).flatMap((call) => (call.isOfWorker && call.exposure?.point) || []);
-  const pointsInJobs = new Set([...faults.ofWorker, ...pointsOfJobCalls]);
+  const pointsInJobs = new Set([...faults.workerPointIds, ...pointsOfJobCalls]);
   return {
     waitsForJob: races.hasHeldJobInVain,
     hasPointInJob: faults.injector.points.some((point) => pointsInJobs.has(point.id) && !isAtPoll(point, context)),
@@ -232,7 +235,7 @@ function idleCallsOf(context: RunContext): string[] {
   const { spec, faults, events, polls } = context;
   const pollsOfServer = faults.injector.points
     .map(({ id }) => parsePoint(id).place)
-    .filter((place) => polls.isPolled(place) && exchangeAt(place) === undefined)
+    .filter((place) => polls.isPolled(place) && portExchangeAt(place) === undefined)
     .map((place) => statementAt(place)?.label ?? place);
   /**
    * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the
@@ -240,7 +243,7 @@ function idleCallsOf(context: RunContext): string[] {
    */
   const takes = callsIn(events).filter(hasChangedRows);
   const takingJobs = takes.flatMap((take) => (take.isRoutine ? take.label : []));
-  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  const writers = checkedEffectsOf(spec).flatMap((effect) => callsThatMadeEffect(effect, events, polls.isPoll));
   const makingEffects = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
   return [...new Set([...pollsOfServer, ...takingJobs, ...makingEffects])];
 }
@@ -254,13 +257,13 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
     ...provider.pages.warnings,
     ...ofChecker,
     ...(recording.warnings ?? []),
-    ...[...provider.lapsed].map((effect) =>
+    ...[...provider.effectsWithExpiredHold].map((effect) =>
       remark('hold-expired', `a hold of ${effect} ended only because it expired at its provider`, {
         subject: effect,
         rules: ['SAGA-LEAK'],
       }),
     ),
-    ...[...context.path.outlasted].map((call) =>
+    ...[...context.path.placesRetriedToOutageLimit].map((call) =>
       remark(
         'path-not-reached',
         `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
@@ -297,7 +300,8 @@ function circumstancesOf(context: RunContext, violations: readonly Violation[]):
   return {
     root,
     stderr: stderrOf(context, violations),
-    replay: tracer?.isSpoilt === false ? { record: tracer.record.name, sightings: tracer.sightings } : undefined,
+    replay:
+      tracer?.hasDisturbedProgram === false ? { record: tracer.record.name, sightings: tracer.sightings } : undefined,
     usualWrites: root?.lastingWrites?.[action?.name ?? ''],
     edge: edgeAt(parsePoint(faults.injector.injected.at(-1)?.at ?? '').place),
     scrubbed: scrubberOf(context),
@@ -341,5 +345,7 @@ function writesOf(
 /** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */
 function backgroundKindsIn(history: RunHistory): readonly string[] {
   const origins = originsOf(withoutQueries(history.events, history), [], history.asides);
-  return [...new Set([...origins].flatMap(([call, { name }]) => (name === BACKGROUND ? kindOfCall(call) : [])))];
+  return [
+    ...new Set([...origins].flatMap(([call, { name }]) => (name === BACKGROUND_ORIGIN ? stableNameOfCall(call) : []))),
+  ];
 }

@@ -4,9 +4,9 @@
  * *mark*, which is the name of an effect in the `changed` of a row of the trace. It never changes a verdict.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { Driver, type DriverOptions } from '../../../conformance/harness/search/driver.ts';
+import { SearchDriver, type SearchDriverOptions } from '../../../conformance/harness/search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
-import { withJump } from './jumps.ts';
+import { withClockJumpLength } from './jumps.ts';
 import { findingFor, type RunSummary, runSchema } from './run.ts';
 import type { TreeResult } from './tree/tree-search.ts';
 
@@ -33,19 +33,19 @@ function courseOf({ broken, ending, harms, story }: RunSummary): unknown {
 
 export async function withTracedFailures(
   tree: TreeResult<RunSummary>,
-  options: DriverOptions,
+  options: SearchDriverOptions,
   runSchedule: RunTraced,
 ): Promise<TreeResult<RunSummary>> {
   /** This driver runs the replays side by side, and keeps each in the journal, so that a merge of shards finds it there. */
-  const driver = new Driver(options);
+  const driver = new SearchDriver(options);
   const failures = await driver.each(tree.failures, async (failure) => {
     const { label, schedule, run } = failure;
     const finding = findingFor(label, run);
     if (finding?.isTraceable !== true) return failure;
     const root = schedule.length === 0 ? undefined : tree.levels[0]?.nodes[0]?.run;
     const key = `trace of ${label} in ${scheduleText(schedule)}`;
-    const replay = await driver.once({ key, schema: runSchema }, () =>
-      runSchedule(withJump(schedule, run.time?.jumpMs), root, finding.effect ?? ''),
+    const replay = await driver.runUnlessInJournal({ key, schema: runSchema }, () =>
+      runSchedule(withClockJumpLength(schedule, run.time?.jumpMs), root, finding.effect ?? ''),
     );
     const lastChange = replay && findingFor(label, replay)?.lastChange;
     if (!replay || !lastChange || !isDeepStrictEqual(courseOf(replay), courseOf(run))) return failure;

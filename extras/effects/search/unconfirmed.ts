@@ -10,12 +10,12 @@ import { stepsOf, timelineOf } from '../advice/timeline.ts';
 import { parseCaseId, type RuleId } from '../check/rules/index.ts';
 import { findingFor, type RunSummary } from './run.ts';
 import type { ViolatingRun } from './tree/confirmations.ts';
-import type { Node } from './tree/tree.ts';
+import type { ScheduleWithRun } from './tree/tree.ts';
 
 /** Whether the report says already that the violation follows from another failure, or that the program works only in real time. It then needs no warning. */
-export function isExplained(
+export function isExplainedElsewhereInReport(
   { label, schedule, run }: ViolatingRun<RunSummary>,
-  nodes: readonly Node<RunSummary>[],
+  nodes: readonly ScheduleWithRun<RunSummary>[],
 ): boolean {
   const again = nodes.find((node) => node.schedule === schedule)?.run;
   const needsRealTime = schedule.length === 0 && again?.whyRealTime !== run.whyRealTime;

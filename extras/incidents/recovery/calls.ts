@@ -3,10 +3,10 @@
  * entry of the journal, and each returns a new list. For example, two calls under one key and a timeout give one `KeyedCall` with `times: 2` and `is:
  * 'timed out'`.
  *
- * `outcomeOf` classifies a provider's response. The outcome `in part` means that only a part of the step has taken effect.
+ * `outcomeOfSagaAnswer` classifies a provider's response. The outcome `in part` means that only a part of the step has taken effect.
  */
 import type { ObservationOf } from '../../../model/observation.ts';
-import { type IndefiniteOutcome, outcomeOf } from '../../../model/saga/observations.ts';
+import { type IndefiniteOutcome, outcomeOfSagaAnswer } from '../../../model/saga/observations.ts';
 import type { JournalEntry } from './entry.ts';
 
 /** A `KeyedCall` sums up all tries under one key. `saga-view.ts` copies most of its fields into the result, so they keep their names. */
@@ -42,7 +42,7 @@ export const isOpen = ({ is }: KeyedCall): boolean => is === 'unanswered' || is 
  * Returns whether the outcome of some call is unknown. `isEffectShown` says that the trace shows the real effect, which settles an
  * unanswered call.
  */
-export const isUnresolved = (calls: readonly KeyedCall[], isEffectShown: boolean): boolean =>
+export const hasUnknownOutcome = (calls: readonly KeyedCall[], isEffectShown: boolean): boolean =>
   calls.some(({ is }) => is === 'timed out' || (is === 'unanswered' && !isEffectShown));
 
 /** Marks the last unanswered call as timed out. If the journal has shown no call at all, the timeout itself proves one. */
@@ -97,7 +97,7 @@ export function withResponse(
   answer: ObservationOf<'step.answered' | 'inverse.answered'>,
   entry: JournalEntry,
 ): readonly KeyedCall[] {
-  const outcome = outcomeOf(answer);
+  const outcome = outcomeOfSagaAnswer(answer);
   if (outcome === 'ok' || outcome === 'in part') return withCallStatus(calls, 'done', entry);
   const after = withCallStatus(calls, 'not done', entry);
   /** `withCallStatus` has replaced one call and marked it as failed. For an unclear response, that mark is corrected here. */

@@ -11,7 +11,7 @@ import type { RecoveryCommand } from '../../../properties/results/recovery.ts';
 import { isCompensatingSaga } from './needs.ts';
 import { whyRetryIsUnsafe } from './repeats.ts';
 import type { SagaRecord } from './saga-record.ts';
-import { hasActed, hasFailedInverse, mayHaveEffectLeft, type StepOutcome } from './step-effect.ts';
+import { hasAnythingToReconcile, hasFailedInverse, mayHaveEffectLeft, type StepOutcome } from './step-effect.ts';
 import type { StepRules, WorkflowRules } from './workflow-rules.ts';
 
 interface Context {
@@ -124,7 +124,7 @@ function retryCommands(each: StepOutcome, context: Context): readonly RecoveryCo
     return [
       {
         ...again,
-        ...(rules?.remembersKeys === true && !each.mayBeDouble
+        ...(rules?.remembersKeys === true && !each.mayHaveActedTwice
           ? permitted('Only under the same key: its service remembers it, so there is no second effect.')
           : forbidden('It may have taken effect already. Ask first, or it happens twice.')),
       },
@@ -161,7 +161,7 @@ function mayReverse(each: StepOutcome, context: Context): Permission {
   const dependent = steps.find((other) => other.record.after.includes(record.step) && mayHaveEffectLeft(other));
   if (dependent !== undefined) return forbidden(`${dependent.record.step} builds on it, and is not undone yet.`);
   const stuck = steps.find((other) => hasFailedInverse(other) && other !== each);
-  if (stuck !== undefined && saga.escalated === null && !workflow.goesOn)
+  if (stuck !== undefined && saga.escalated === null && !workflow.continuesAfterFailedInverse)
     return forbidden(`${stuck.record.step} could not be undone. Decide about that first.`);
   if (isTooLate(each, context)) return forbidden('It is too late for that. Its owner decides.');
   if (effect === 'reversal unconfirmed')
@@ -194,13 +194,13 @@ const isTooLate = (each: StepOutcome, context: Context): boolean => {
 
 /** Returns whether the step's inverse exists, is not too late, and has not failed. */
 const canBeReversed = (each: StepOutcome, context: Context): boolean =>
-  !each.isStuck && !isTooLate(each, context) && rulesOf(context, each)?.hasInverse !== false;
+  !each.hasLastInverseFailed && !isTooLate(each, context) && rulesOf(context, each)?.hasInverse !== false;
 
 function reconcileCommands({ saga, steps }: Context): readonly RecoveryCommand[] {
   if (saga.closed?.as === 'success' || !isCompensatingSaga(saga, steps) || saga.reconciled?.holds === true) return [];
   const left = steps.filter((each) => mayHaveEffectLeft(each) && each.effect !== 'reversal unconfirmed');
   const command = { command: 'reconcile' } as const;
-  if (left.length > 0 || !hasActed(saga, steps)) return [];
+  if (left.length > 0 || !hasAnythingToReconcile(saga, steps)) return [];
   return [{ ...command, ...permitted('Compare every system with the rules of the business. Only that is a proof.') }];
 }
 
@@ -215,7 +215,8 @@ function closeCommands({ saga, steps, owner }: Context): readonly RecoveryComman
     return [{ ...command, ...forbidden(`Not before others have shown it, too: ${open.join(', ')}.`) }];
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
   if (isAccepted) return [{ ...command, ...permitted('As partially resolved: an owner has accepted what remains.') }];
-  if (!hasActed(saga, steps)) return [{ ...command, ...permitted('As compensated: no call has had an effect.') }];
+  if (!hasAnythingToReconcile(saga, steps))
+    return [{ ...command, ...permitted('As compensated: no call has had an effect.') }];
   if (saga.reconciled?.holds === true)
     return [{ ...command, ...permitted('As compensated: nothing is left, and that was checked.') }];
   return [{ ...command, ...forbidden('Not before every system was read again.') }];

@@ -7,7 +7,7 @@
  * behind, and its `standing` is the amount that is still applied.
  */
 import type { Recovery, RecoverySaga } from '../../../properties/results/recovery.ts';
-import { Sums } from './money.ts';
+import { SumsByCurrency } from './money.ts';
 
 type Counts = Recovery['counts'];
 
@@ -28,9 +28,9 @@ export class SagaCounts {
     decidedByPerson: 0,
   };
   /** These sum the amounts that an owner has accepted, that failed sagas have not reversed yet, and whose fate is unknown. */
-  private readonly accepted = new Sums();
-  private readonly stillApplied = new Sums();
-  private readonly unknown = new Sums();
+  private readonly accepted = new SumsByCurrency();
+  private readonly stillApplied = new SumsByCurrency();
+  private readonly unknown = new SumsByCurrency();
   private readonly reasons = new Map<string, Counts['causes'][number]>();
   private readonly now: number;
 

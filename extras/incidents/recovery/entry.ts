@@ -7,7 +7,7 @@
 import { excerpt } from '../../../model/excerpt.ts';
 import type { JsonObject, JsonValue } from '../../../model/json/canonical-json.ts';
 import { validatorOf } from '../../../model/json/compiled-schema.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { observationSchema } from '../../../model/observation.ts';
 import { SAGA_OBSERVATIONS } from '../../../model/saga/observations.ts';
 import { type WorkflowDocument, workflowSchema } from '../../../model/saga/workflow-document.ts';
@@ -59,7 +59,7 @@ const NO_STEP_DETAILS: JournalEntry['stepDetails'] = {};
 const DETAILS = new Map(Object.entries(JOURNAL_DETAILS).map(([name, schema]) => [name, validatorOf(schema)]));
 const isAmount = validatorOf(amountSchema);
 
-export function lineFrom(value: JsonObject, part: number): JournalLine {
+export function parseJournalLine(value: JsonObject, part: number): JournalLine {
   const { type } = value;
   const kind = typeof type === 'string' ? KIND_BY_TYPE.get(type) : undefined;
   if (kind === undefined) {
@@ -70,7 +70,7 @@ export function lineFrom(value: JsonObject, part: number): JournalLine {
       reason:
         type === undefined
           ? 'it has no "type"'
-          : `its type ${jsonExcerpt(type)} is unknown; ${nearestText(String(type), KIND_BY_TYPE.keys())}`,
+          : `its type ${jsonExcerpt(type)} is unknown; ${nearestNameAdvice(String(type), KIND_BY_TYPE.keys())}`,
     };
   }
   const { schema, accepts, fields } = kind;

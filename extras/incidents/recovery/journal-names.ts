@@ -8,12 +8,12 @@
  */
 import * as z from 'zod';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
-import { misspeltName } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
 import { childOf, type ObservationOf } from '../../../model/observation.ts';
 import { SAGA_OBSERVATIONS } from '../../../model/saga/observations.ts';
 import { JOURNAL_DETAILS } from '../../sagas/model/journal-details.ts';
-import { unknownFields } from '../trace-checker/known-fields.ts';
-import { namedSteps, needsChild, unlistedStep, withoutChild } from '../trace-checker/line-names.ts';
+import { reportUnknownFields } from '../trace-checker/known-fields.ts';
+import { missingChildReport, namedSteps, needsChild, unlistedStepReport } from '../trace-checker/line-names.ts';
 import type { NoteUnknownName } from '../trace-checker/unknown-names.ts';
 import type { JournalEntry } from './entry.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
@@ -30,12 +30,12 @@ const PLAIN_ENTRY = z.looseObject({
 
 /** A plain entry has many fields for the orchestrator's own use, so only a field that may be meant as one of ours is reported. */
 export function checkPlainFields(line: JsonObject, note: NoteUnknownName): void {
-  unknownFields(PLAIN_ENTRY, line, (field) => field.mayChangeVerdict && note(field));
+  reportUnknownFields(PLAIN_ENTRY, line, (field) => field.mayChangeVerdict && note(field));
 }
 
 export function checkFields(line: JsonObject, note: NoteUnknownName): void {
   const schema = WITH_DETAILS.get(line.type);
-  if (schema !== undefined) unknownFields(schema, line, note);
+  if (schema !== undefined) reportUnknownFields(schema, line, note);
 }
 
 /** `earlier` has the entries of the same saga that were read before this one. Files may come in any order, so the saga's start may come last. */
@@ -49,13 +49,13 @@ export function checkEntry(
   if (observation.type === 'saga.started') {
     const known = observation.steps.map(({ step }) => step);
     for (const name of namedSteps(observation).filter((each) => !known.includes(each)))
-      note(unlistedStep(name, known, observation.type, false));
+      note(unlistedStepReport(name, known, observation.type, false));
     for (const each of earlier) checkStep(each, earlier, observation, note);
     if (entry.document === undefined) checkWorkflow(entry, observation, workflows, note);
     return;
   }
   const start = earlier.find((each) => each.observation.type === 'saga.started')?.observation;
-  if (stepOf(entry) === undefined && needsChild(observation.type)) note(withoutChild(observation.type, 'step'));
+  if (stepOf(entry) === undefined && needsChild(observation.type)) note(missingChildReport(observation.type, 'step'));
   if (start?.type === 'saga.started') checkStep(entry, earlier, start, note);
 }
 
@@ -72,7 +72,7 @@ function checkStep(
   if (name === undefined || steps.some(({ step }) => step === name)) return;
   const wasCalled = others.some((each) => each.observation.type === 'step.called' && stepOf(each) === name);
   const known = steps.map(({ step }) => step);
-  note(unlistedStep(name, known, entry.observation.type, wasCalled));
+  note(unlistedStepReport(name, known, entry.observation.type, wasCalled));
 }
 
 /** A journal may have sagas of workflows that were not given, so an unknown workflow is only a warning unless it looks misspelt. */
@@ -87,13 +87,13 @@ function checkWorkflow(
   const named = workflows.filter(({ workflow }) => workflow === name || name === undefined);
   if (name !== undefined && named.length === 0) {
     const known = workflows.flatMap(({ workflow }) => workflow ?? []);
-    const mayChangeVerdict = misspeltName(name, known) !== undefined;
+    const mayChangeVerdict = intendedNameIfTypo(name, known) !== undefined;
     note({ kind: 'workflow', name, known, mayChangeVerdict, why: 'is in no file of --workflow' });
     return;
   }
   const known = named.flatMap((each) => [...each.steps.keys()]);
   for (const { step } of steps.filter((each) => !known.includes(each.step))) {
-    const mayChangeVerdict = name !== undefined || misspeltName(step, known) !== undefined;
+    const mayChangeVerdict = name !== undefined || intendedNameIfTypo(step, known) !== undefined;
     note({ kind: 'step', name: step, known, mayChangeVerdict, why: 'is not in the file of --workflow' });
   }
 }

@@ -5,14 +5,14 @@
  */
 
 import { type JsonLine, JsonLines } from '../../../model/files/json-lines.ts';
-import { isBeyondDates, LineClock, type TimeUnit, unitWarning } from '../../../model/files/times.ts';
+import { isBeyondDates, LineTimeConverter, type TimeUnit, unitWarning } from '../../../model/files/times.ts';
 import { LIMITS, type Parsed, parsed } from '../../../model/input.ts';
 import type { JsonObject, JsonValue } from '../../../model/json/canonical-json.ts';
 import { TRACE_FORMAT, TRACE_VERSION } from '../../../model/observation.ts';
 import type { Recovery } from '../../../properties/results/recovery.ts';
 import { LinePacker } from '../trace-checker/packed-lines.ts';
 import { UnknownNames } from '../trace-checker/unknown-names.ts';
-import { type JournalEntry, lineFrom } from './entry.ts';
+import { type JournalEntry, parseJournalLine } from './entry.ts';
 import { checkEntry, checkFields, checkPlainFields } from './journal-names.ts';
 import { isPlainEntry, JOURNAL, traceLinesOf } from './plain-entry.ts';
 import { Sequence } from './sequence.ts';
@@ -66,7 +66,7 @@ export class SagaJournal {
   private readonly problems: Problem[] = [];
   private lines = new JsonLines();
   /** The line clock guesses the unit of a file's times, and converts them to ms. */
-  private clock = new LineClock();
+  private clock = new LineTimeConverter();
   private timeUnit: TimeUnit | undefined;
   /** These count the lines of the current file that were accepted, and those that could not be read. */
   private countsOfFile = { taken: 0, unread: 0 };
@@ -94,7 +94,7 @@ export class SagaJournal {
     this.line = 0;
     this.part = undefined;
     this.lines = new JsonLines();
-    this.clock = new LineClock();
+    this.clock = new LineTimeConverter();
     this.countsOfFile = { taken: 0, unread: 0 };
   }
 
@@ -192,14 +192,14 @@ export class SagaJournal {
     const { part } = this;
     const saga = typeof value.composite === 'string' ? value.composite : null;
     if (part?.canRead !== true) return { reason: 'it is in another version', saga, seq: value.seq };
-    const line = lineFrom(value, this.parts.length - 1);
+    const line = parseJournalLine(value, this.parts.length - 1);
     if (line.kind === 'unread') return { reason: line.reason, saga, seq: value.seq };
     this.countsOfFile.taken += 1;
     checkFields(value, this.unknown.note);
     if (line.kind === 'entry') this.add(line.entry, line.misread, part);
     else {
       this.ignored += 1;
-      part.sequence.take(line.seq);
+      part.sequence.noteNumber(line.seq);
     }
     return null;
   }
@@ -209,7 +209,7 @@ export class SagaJournal {
     part.firstAt = Math.min(part.firstAt, at);
     const kept = this.sagas.get(composite);
     const known = Array.isArray(kept) ? kept : this.entriesOf(composite);
-    if (part.sequence.take(seq) === 'again') {
+    if (part.sequence.noteNumber(seq) === 'again') {
       if (known.some((other) => isSame(other, entry))) {
         this.repeated += 1;
         return;
@@ -246,7 +246,7 @@ export class SagaJournal {
     this.countsOfFile.unread += 1;
     const sequence = this.part?.sequence;
     if (saga !== null) this.damaged.set(saga, { part: this.parts.length - 1, seq: sequence?.nextNumber ?? 0 });
-    if (typeof seq === 'number' && Number.isSafeInteger(seq) && seq >= 0) sequence?.take(seq);
+    if (typeof seq === 'number' && Number.isSafeInteger(seq) && seq >= 0) sequence?.noteNumber(seq);
     else sequence?.skip(saga !== null);
     this.noteProblem(reason, saga);
   }

@@ -3,7 +3,7 @@
 /** Amounts are counted in ten-thousandths, since no currency has a smaller unit. */
 const UNIT = 10_000n;
 
-export class Sums {
+export class SumsByCurrency {
   private readonly sums = new Map<string, bigint>();
 
   /** Adds `percent` percent of the amount. An amount that is missing or has no currency is ignored. */

@@ -8,14 +8,14 @@
  */
 import { NEEDS, type RecoveryDeadline, type RecoveryNeed } from '../../../properties/results/recovery.ts';
 import type { KeyedCall } from './calls.ts';
-import { missingProofText, type Proof } from './proof.ts';
+import { missingProofText, type SettlementProof } from './proof.ts';
 import type { SagaRecord, StepRecord } from './saga-record.ts';
 import type { StepOutcome } from './step-effect.ts';
 
 export interface SagaSituation {
   readonly saga: SagaRecord;
   readonly steps: readonly StepOutcome[];
-  readonly proof: Proof;
+  readonly proof: SettlementProof;
   readonly deadlines: readonly RecoveryDeadline[];
   readonly owner: string | undefined;
   /** No entry that may be about the saga is missing. */
@@ -37,7 +37,8 @@ const RESOLVED_BY_ORCHESTRATOR: readonly RecoveryNeed['kind'][] = [
 export const isCompensatingSaga = (saga: SagaRecord, steps: readonly StepOutcome[]): boolean =>
   (saga.closed !== null && saga.closed.as !== 'success') ||
   steps.some(
-    ({ record: { calls, inverses, isPart } }) => isPart || inverses.length > 0 || calls.at(-1)?.is === 'not done',
+    ({ record: { calls, inverses, isPartlyPosted: isPart } }) =>
+      isPart || inverses.length > 0 || calls.at(-1)?.is === 'not done',
   );
 
 export function needsOf(situation: SagaSituation): readonly RecoveryNeed[] {
@@ -59,7 +60,7 @@ function needsOfStep(outcome: StepOutcome): readonly RecoveryNeed[] {
   const call = record.calls.at(-1);
   if (effect === 'accepted') return [];
   return [
-    ...when(outcome.mayBeDouble, { kind: 'double effect', step, says: doubleEffectText(record) }),
+    ...when(outcome.mayHaveActedTwice, { kind: 'double effect', step, says: doubleEffectText(record) }),
     ...when(outcome.mayBeUndoneTooOften, { kind: 'double effect', step, says: undoneTooOftenText(record) }),
     ...when(outcome.isInverseUnknown, {
       kind: 'inverse unknown',
@@ -67,7 +68,7 @@ function needsOfStep(outcome: StepOutcome): readonly RecoveryNeed[] {
       says: `Nobody knows whether ${step} is undone: ${whyOutcomeIsUnknown(inverse)}.`,
       ...since(inverse),
     }),
-    ...when(outcome.isStuck, {
+    ...when(outcome.hasLastInverseFailed, {
       kind: 'inverse failed',
       step,
       says: `${step} could not be undone${inverse?.reason === undefined ? '' : `: ${inverse.reason}`}.`,
@@ -101,12 +102,12 @@ function needsOfSaga(situation: SagaSituation): readonly RecoveryNeed[] {
   const { closed, escalated } = saga;
   const isClosed = closed !== null && closed.as !== 'escalated';
   const stillApplied = steps.filter(
-    (each) => (each.effect === 'stands' && !each.isStuck) || each.effect === 'partly reversed',
+    (each) => (each.effect === 'stands' && !each.hasLastInverseFailed) || each.effect === 'partly reversed',
   );
   return [
-    ...when(isClosed && proof.against.length > 0, {
+    ...when(isClosed && proof.objections.length > 0, {
       kind: 'closed without proof',
-      says: `It was closed as ${closed?.as.replace('_', ' ')}, which the journal does not prove. ${proof.against.join(' ')}`,
+      says: `It was closed as ${closed?.as.replace('_', ' ')}, which the journal does not prove. ${proof.objections.join(' ')}`,
       since: closed?.at ?? saga.lastAt,
     }),
     ...deadlines
@@ -162,7 +163,7 @@ function whyOutcomeIsUnknown(call: KeyedCall | undefined): string {
   return call.times === 1 ? 'the call has no answer' : `${call.times} calls have no answer`;
 }
 
-const doubleEffectText = ({ step, effects, calls }: StepRecord): string =>
+const doubleEffectText = ({ step, realEffectCount: effects, calls }: StepRecord): string =>
   effects > 1
     ? `${step} took effect ${effects} times.`
     : `${step} was called ${calls.length > 1 ? 'under more than one key' : 'again after its key was forgotten'}, and may have taken effect twice.`;

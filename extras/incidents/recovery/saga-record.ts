@@ -4,7 +4,12 @@
  * `step.timed.out` leave one call with `is: 'timed out'` in the step's `calls`.
  */
 import { childOf, type ObservationOf } from '../../../model/observation.ts';
-import { type Closure, isBounce, outcomeOf, type SagaEnd } from '../../../model/saga/observations.ts';
+import {
+  isInverseTakenBack,
+  outcomeOfSagaAnswer,
+  type ReversalProof,
+  type SagaEnd,
+} from '../../../model/saga/observations.ts';
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
 import type { SagaObservation } from '../../sagas/model/journal-details.ts';
 import { isOpen, type KeyedCall, withCallStatus, withResponse, withTimeout, withTry } from './calls.ts';
@@ -49,15 +54,15 @@ export interface StepRecord {
   readonly reversibleUntil?: number;
   readonly inverseDeadline?: number;
   /** These count the real effects, and their reversals in percent of one effect. An orchestrator's own journal does not show them. */
-  readonly effects: number;
-  readonly reversed: number;
+  readonly realEffectCount: number;
+  readonly reversedPercent: number;
   /** A status query or the entry `compensated` shows that the inverse took effect, which its response alone does not. */
   readonly isReversalShown: boolean;
   /** The step is a composite, of whose sinks only some have posted, and the others never will. */
-  readonly isPart: boolean;
+  readonly isPartlyPosted: boolean;
   /** Other parties must give these proofs of the reversal, if the journal says so (AMB-X02). `proved` has the time of each proof that was given. */
-  readonly closures: readonly Closure[];
-  readonly proved: ReadonlyMap<Closure, number>;
+  readonly requiredProofs: readonly ReversalProof[];
+  readonly proved: ReadonlyMap<ReversalProof, number>;
   readonly acceptance?: Acceptance;
 }
 
@@ -74,10 +79,10 @@ export interface SagaRecord {
   readonly escalated: { readonly at: number; readonly to?: string; readonly reason?: string } | null;
   readonly closed: { readonly at: number; readonly as: SagaEnd } | null;
   /** This counts the entries after the saga's end that change something. */
-  readonly afterEnd: number;
+  readonly entriesAfterEnd: number;
   readonly entriesLost: number;
   /** The trace ends with the statement that nothing was under way any more. */
-  readonly isQuiet: boolean;
+  readonly endsWithNothingInFlight: boolean;
 }
 
 /** Records are changed in place while the entries are added up, because a copy for each entry costs most of the time. */
@@ -97,11 +102,11 @@ function stepIn({ steps }: MutableSaga, name: string): MutableStep {
     unansweredInverses: 0,
     checks: [],
     committedAt: null,
-    effects: 0,
-    reversed: 0,
+    realEffectCount: 0,
+    reversedPercent: 0,
     isReversalShown: false,
-    isPart: false,
-    closures: [],
+    isPartlyPosted: false,
+    requiredProofs: [],
     proved: NOT_PROVED,
   };
   steps.set(name, step);
@@ -121,9 +126,9 @@ export function sagaRecord(saga: string, entries: readonly JournalEntry[], known
     reconciled: null,
     escalated: null,
     closed: null,
-    afterEnd: 0,
+    entriesAfterEnd: 0,
     entriesLost: 0,
-    isQuiet: false,
+    endsWithNothingInFlight: false,
   };
   for (const entry of entries) addToSaga(record, withBounce(record, entry));
   return record;
@@ -135,8 +140,9 @@ function withBounce({ steps, closed, reconciled }: SagaRecord, entry: JournalEnt
   if (observation.type !== 'inverse.answered' || observation.bounced !== undefined) return entry;
   const step = steps.get(observation.child ?? observation.party);
   const last = step?.inverses.at(-1);
-  if (outcomeOf(observation) !== 'failed' || step?.unansweredInverses !== 0 || last?.is !== 'done') return entry;
-  const isConfirmed = step.reversed > 0 || closed !== null || reconciled?.holds === true;
+  if (outcomeOfSagaAnswer(observation) !== 'failed' || step?.unansweredInverses !== 0 || last?.is !== 'done')
+    return entry;
+  const isConfirmed = step.reversedPercent > 0 || closed !== null || reconciled?.holds === true;
   return isConfirmed ? { ...entry, observation: { ...observation, bounced: true } } : entry;
 }
 
@@ -146,11 +152,11 @@ function addToSaga(saga: MutableSaga, entry: JournalEntry): void {
   const isAfterEnd =
     saga.closed !== null && type !== 'saga.ended' && type !== 'saga.closed' && type !== 'key.forgotten';
   /** An inverse that bounces has to be made again, also after the end. */
-  if (isAfterEnd && !isBounce(observation) && ![...saga.steps.values()].some((step) => step.bouncedKeys))
-    saga.afterEnd += 1;
+  if (isAfterEnd && !isInverseTakenBack(observation) && ![...saga.steps.values()].some((step) => step.bouncedKeys))
+    saga.entriesAfterEnd += 1;
   saga.lastAt = Math.max(saga.lastAt, at);
   /** The real state has changed since the reconciliation, which therefore proves nothing any more. */
-  if (saga.reconciled !== null && (INVALIDATE_RECONCILIATION.includes(type) || isBounce(observation)))
+  if (saga.reconciled !== null && (INVALIDATE_RECONCILIATION.includes(type) || isInverseTakenBack(observation)))
     saga.reconciled = null;
   switch (type) {
     case 'saga.started':
@@ -168,7 +174,7 @@ function addToSaga(saga: MutableSaga, entry: JournalEntry): void {
       saga.closed = { at, as: observation.state };
       return;
     case 'saga.ended':
-      saga.isQuiet = observation.quiet;
+      saga.endsWithNothingInFlight = observation.quiet;
       return;
     default: {
       const name = childOf(observation);
@@ -188,7 +194,7 @@ function applyStart(
   for (const [name, item] of new Map(steps.map((each) => [each.step, each]))) {
     const step = stepIn(saga, name);
     step.after = item.after ?? [];
-    step.closures = item.closures ?? [];
+    step.requiredProofs = item.closures ?? [];
     if (item.conditional) step.isConditional = true;
     if (item.forgetsKeysAfterMs) step.keyLifetimeMs = item.forgetsKeysAfterMs;
     Object.assign(step, stepDetails[name]);
@@ -222,7 +228,7 @@ function addToStep(step: MutableStep, entry: JournalEntry): void {
     case 'step.answered':
       step.calls = withResponse(step.calls, observation, entry);
       if (observation.outcome !== 'ok' && observation.outcome !== 'in part') return;
-      step.isPart = observation.outcome === 'in part';
+      step.isPartlyPosted = observation.outcome === 'in part';
       noteCommitted(step, entry);
       return;
     case 'key.forgotten': {
@@ -239,8 +245,8 @@ function addToStep(step: MutableStep, entry: JournalEntry): void {
       addStatus(step, observation.status, entry);
       return;
     case 'step.committed':
-      step.effects += 1;
-      step.isPart ||= observation.isPart === true;
+      step.realEffectCount += 1;
+      step.isPartlyPosted ||= observation.isPart === true;
       noteCommitted(step, entry);
       return;
     case 'inverse.called':
@@ -249,14 +255,14 @@ function addToStep(step: MutableStep, entry: JournalEntry): void {
       if (details.deadline !== undefined) step.inverseDeadline = details.deadline;
       return;
     case 'inverse.answered':
-      if (isBounce(observation)) addBounce(step, entry);
+      if (isInverseTakenBack(observation)) addBounce(step, entry);
       else {
         step.inverses = withResponse(step.inverses, observation, entry);
         step.unansweredInverses = Math.max(0, step.unansweredInverses - 1);
       }
       return;
     case 'inverse.committed':
-      step.reversed += observation.percent ?? 100;
+      step.reversedPercent += observation.percent ?? 100;
       return;
     case 'inverse.proved':
       step.proved = new Map([...step.proved, [observation.closure, at]]);
@@ -277,7 +283,7 @@ function addBounce(step: MutableStep, { details: { reason = 'it bounced' } }: Jo
   step.inverses = step.inverses.map((call) => ({ ...call, is: 'not done', reason }));
   step.unansweredInverses = 0;
   step.bouncedKeys = step.inverses.map(({ key }) => key);
-  step.reversed = 0;
+  step.reversedPercent = 0;
   step.isReversalShown = false;
   step.proved = NOT_PROVED;
 }
@@ -334,7 +340,7 @@ function addStatus(step: MutableStep, status: StatusQueryResult['status'], entry
   } else step.calls = step.calls.map((call) => ({ ...call, is: 'not done', refusals: call.times }));
 }
 
-export const isKnownDone = ({ calls, effects }: StepRecord): boolean =>
+export const isKnownDone = ({ calls, realEffectCount: effects }: StepRecord): boolean =>
   effects > 0 || calls.some(({ is }) => is === 'done');
 
 function acceptanceIn({ observation: { at, party: by }, details: { authority, evidence } }: JournalEntry): Acceptance {

@@ -23,15 +23,12 @@ export interface Viewpoint {
   readonly hasAllEntries: boolean;
 }
 
-export function sagaView(
-  saga: SagaRecord,
-  { now, patienceMs, workflow, hasAllEntries }: Viewpoint,
-): RecoverySaga {
+export function sagaView(saga: SagaRecord, { now, patienceMs, workflow, hasAllEntries }: Viewpoint): RecoverySaga {
   const steps = outcomesOf(saga, workflow);
   const proof = proofOf(saga, steps, hasAllEntries);
   const owner = saga.escalated?.to ?? saga.details.owner ?? workflow.owner;
   const deadlines = proof.isSettled ? [] : deadlinesOf(saga, steps, workflow, now);
-  const isOrchestratorActive = !saga.isQuiet && now - saga.lastAt <= patienceMs;
+  const isOrchestratorActive = !saga.endsWithNothingInFlight && now - saga.lastAt <= patienceMs;
   const needs = proof.isSettled
     ? []
     : needsOf({ saga, steps, proof, deadlines, owner, hasAllEntries, isOrchestratorActive });
@@ -75,13 +72,15 @@ function stepView(outcome: StepOutcome, saga: SagaRecord, workflow: WorkflowRule
     effect,
     /** This is the percentage of one effect that remains at most. An effect that the trace does not show counts as one. */
     left:
-      effect === 'none' || effect === 'reversed' ? 0 : Math.max(0, 100 * Math.max(1, record.effects) - record.reversed),
+      effect === 'none' || effect === 'reversed'
+        ? 0
+        : Math.max(0, 100 * Math.max(1, record.realEffectCount) - record.reversedPercent),
     isUnresolved: effect !== 'accepted' && (isUnknown || isInverseUnknown),
     forward: record.calls.map(callView),
     inverse: record.inverses.map(callView),
     checks: record.checks,
-    ...(outcome.closures.length > 0 && {
-      closures: outcome.closures.map((closure) => ({ closure, at: record.proved.get(closure) ?? null })),
+    ...(outcome.requiredProofs.length > 0 && {
+      closures: outcome.requiredProofs.map((closure) => ({ closure, at: record.proved.get(closure) ?? null })),
     }),
     remains: mayHaveEffectLeft(outcome) || effect === 'reversed' ? (rules?.remains ?? []) : [],
     ...(acceptance && { acceptance }),

@@ -24,7 +24,7 @@ export class Sequence {
   }
 
   /** Notes a line's number. The result `again` means that an earlier line had this number. */
-  take(seq: number): 'in order' | 'late' | 'again' {
+  noteNumber(seq: number): 'in order' | 'late' | 'again' {
     if (seq >= this.next) {
       if (seq > this.next) this.holes.push({ from: this.next, to: seq - 1 });
       this.next = seq + 1;

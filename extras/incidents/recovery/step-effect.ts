@@ -6,9 +6,9 @@
  * A *real effect* is one that a line `step.committed` or `inverse.committed` shows, and not just a response. A record's `checks` are the
  * results of its status queries. A call's `times` counts its tries, and `refusals` those that are known to have had no effect.
  */
-import type { Closure } from '../../../model/saga/observations.ts';
+import type { ReversalProof } from '../../../model/saga/observations.ts';
 import type { RecoveryEffect } from '../../../properties/results/recovery.ts';
-import { isUnresolved } from './calls.ts';
+import { hasUnknownOutcome } from './calls.ts';
 import { isRepeatedTooLate } from './repeats.ts';
 import { isKnownDone, type SagaRecord, type StepRecord } from './saga-record.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
@@ -21,19 +21,21 @@ export interface StepOutcome {
   readonly isUnknown: boolean;
   readonly isInverseUnknown: boolean;
   /** The last inverse failed, and no other one has worked. */
-  readonly isStuck: boolean;
+  readonly hasLastInverseFailed: boolean;
   /** The step may have taken effect more than once: under several keys, by a late retry, or as the real effects show. */
-  readonly mayBeDouble: boolean;
+  readonly mayHaveActedTwice: boolean;
   /** The step may have been undone more than once, or without having taken effect. */
   readonly mayBeUndoneTooOften: boolean;
   /** Other parties must give these proofs of the reversal, whatever a status query says (AMB-X02). The next field has those that are missing. */
-  readonly closures: readonly Closure[];
-  readonly missingProofs: readonly Closure[];
+  readonly requiredProofs: readonly ReversalProof[];
+  readonly missingProofs: readonly ReversalProof[];
 }
 
 export const outcomesOf = (saga: SagaRecord, workflow: WorkflowRules): readonly StepOutcome[] => {
   /** If the trace shows any real effect, then an effect that it does not show did not happen. */
-  const showsRealEffects = [...saga.steps.values()].some(({ effects, reversed }) => effects + reversed > 0);
+  const showsRealEffects = [...saga.steps.values()].some(
+    ({ realEffectCount: effects, reversedPercent: reversed }) => effects + reversed > 0,
+  );
   return [...saga.steps.values()].map((step) => outcomeOf(saga, step, showsRealEffects, workflow));
 };
 
@@ -43,9 +45,9 @@ function outcomeOf(
   showsRealEffects: boolean,
   workflow: WorkflowRules,
 ): StepOutcome {
-  const { calls, inverses, effects, reversed } = step;
-  const isUnknown = isUnresolved(calls, effects > 0);
-  const isInverseUnknown = isUnresolved(inverses, reversed > 0);
+  const { calls, inverses, realEffectCount: effects, reversedPercent: reversed } = step;
+  const isUnknown = hasUnknownOutcome(calls, effects > 0);
+  const isInverseUnknown = hasUnknownOutcome(inverses, reversed > 0);
   const done = Math.max(effects, calls.filter(({ is }) => is === 'done').length);
   const open = calls.filter(({ is }) => is === 'timed out' || is === 'unanswered').length;
   const effect = effectOf(saga, step, isUnknown, isInverseUnknown, showsRealEffects);
@@ -56,7 +58,8 @@ function outcomeOf(
   const mayBeUndoneTooOften = showsRealEffects
     ? reversed > 100 * effects
     : isUndoneTooOften(step) || isRepeatedTooLate(inverses, step, workflow);
-  const closures = step.closures.length > 0 ? step.closures : (workflow.steps.get(step.step)?.closures ?? []);
+  const closures =
+    step.requiredProofs.length > 0 ? step.requiredProofs : (workflow.steps.get(step.step)?.requiredProofs ?? []);
   const isUndone = effect === 'reversed' || effect === 'reversal unconfirmed';
   const isAccepted = (step.acceptance ?? saga.acceptance) !== undefined;
   return {
@@ -64,10 +67,10 @@ function outcomeOf(
     effect,
     isUnknown,
     isInverseUnknown,
-    isStuck,
-    mayBeDouble,
+    hasLastInverseFailed: isStuck,
+    mayHaveActedTwice: mayBeDouble,
     mayBeUndoneTooOften,
-    closures,
+    requiredProofs: closures,
     missingProofs: isUndone && !isAccepted ? closures.filter((each) => !step.proved.has(each)) : [],
   };
 }
@@ -85,28 +88,28 @@ function effectOf(
   showsRealEffects: boolean,
 ): RecoveryEffect {
   const isAccepted = (step.acceptance ?? saga.acceptance) !== undefined;
-  if (showsRealEffects ? step.effects === 0 : !isKnownDone(step)) {
+  if (showsRealEffects ? step.realEffectCount === 0 : !isKnownDone(step)) {
     if (!isUnknown) return 'none';
     return isAccepted ? 'accepted' : 'unknown';
   }
-  if (showsRealEffects && step.reversed >= 100 * Math.max(1, step.effects)) return 'reversed';
+  if (showsRealEffects && step.reversedPercent >= 100 * Math.max(1, step.realEffectCount)) return 'reversed';
   if (!showsRealEffects && step.isReversalShown && !isInverseUnknown) return 'reversed';
   if (isAccepted) return 'accepted';
   if (isInverseUnknown) return 'reversal unknown';
-  if (showsRealEffects) return step.reversed > 0 ? 'partly reversed' : 'stands';
+  if (showsRealEffects) return step.reversedPercent > 0 ? 'partly reversed' : 'stands';
   if (!step.inverses.some(({ is }) => is === 'done')) return isOnlyAnswered(saga, step) ? 'unknown' : 'stands';
   /** A reconciliation after the last call confirms the reversal. */
   return saga.reconciled?.holds === true ? 'reversed' : 'reversal unconfirmed';
 }
 
 /** Returns whether a finished trace reports a success in which nothing but the response speaks for the step's effect. */
-const isOnlyAnswered = ({ isQuiet, closed }: SagaRecord, { checks }: StepRecord): boolean =>
+const isOnlyAnswered = ({ endsWithNothingInFlight: isQuiet, closed }: SagaRecord, { checks }: StepRecord): boolean =>
   isQuiet && closed?.as === 'success' && !checks.some(({ status }) => status === 'committed');
 
 /** Returns whether there is anything to reconcile. There is not if every call was refused, or shown to have had no effect. */
-export const hasActed = ({ reconciled }: SagaRecord, steps: readonly StepOutcome[]): boolean =>
+export const hasAnythingToReconcile = ({ reconciled }: SagaRecord, steps: readonly StepOutcome[]): boolean =>
   steps.some(
-    ({ record: { calls, inverses, effects } }) =>
+    ({ record: { calls, inverses, realEffectCount: effects } }) =>
       effects > 0 ||
       calls.some(
         ({ is, times, refusals = 0 }) =>

@@ -2,13 +2,13 @@
  * A journal does not say which steps have an inverse, who owns them, or which deadlines apply. This file takes those rules from a workflow
  * document (`--workflow`), in the form that the other files here need. A saga without a document gets `NO_WORKFLOW`.
  *
- * A step may name its `class`, and `CLASSES` says which classes of step have an inverse. `toldOf` lists the ends of the
+ * A step may name its `class`, and `STEP_CLASS_REQUIREMENTS` says which classes of step have an inverse. `toldOf` lists the ends of the
  * saga of which a party is told.
  */
-import type { Closure, SagaEnd } from '../../../model/saga/observations.ts';
-import { CLASSES } from '../../../model/saga/step-classes.ts';
+import type { ReversalProof, SagaEnd } from '../../../model/saga/observations.ts';
+import { STEP_CLASS_REQUIREMENTS } from '../../../model/saga/step-classes.ts';
 import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
-import { closuresOf } from '../../sagas/model/plan.ts';
+import { requiredProofsOf } from '../../sagas/model/plan.ts';
 
 export interface StepRules {
   readonly provider?: string;
@@ -27,7 +27,7 @@ export interface StepRules {
   /** These consequences stay even after the inverse. */
   readonly remains: readonly string[];
   /** Other parties must give these proofs of the reversal. */
-  readonly closures: readonly Closure[];
+  readonly requiredProofs: readonly ReversalProof[];
 }
 
 export interface WorkflowRules {
@@ -36,12 +36,12 @@ export interface WorkflowRules {
   readonly owner?: string;
   readonly deadlineMs?: number;
   /** Other inverses go on after one has failed. */
-  readonly goesOn: boolean;
+  readonly continuesAfterFailedInverse: boolean;
   readonly parties: readonly { readonly party: string; readonly toldOf: readonly SagaEnd[] }[];
   readonly steps: ReadonlyMap<string, StepRules>;
 }
 
-export const NO_WORKFLOW: WorkflowRules = { goesOn: false, parties: [], steps: new Map() };
+export const NO_WORKFLOW: WorkflowRules = { continuesAfterFailedInverse: false, parties: [], steps: new Map() };
 
 /** A field that the document leaves out is omitted, and not set to undefined. */
 type Known<T> = { readonly [K in keyof T]?: Exclude<T[K], undefined> };
@@ -53,7 +53,7 @@ export function workflowRulesOf(document: WorkflowDocument): WorkflowRules {
   return {
     workflow,
     ...known({ version, owner, deadlineMs }),
-    goesOn: document.after_failed_inverse === 'go on',
+    continuesAfterFailedInverse: document.after_failed_inverse === 'go on',
     parties: parties.map(({ party, told_of: toldOf }) => ({ party, toldOf })),
     steps: new Map(steps.map((step) => [step.step, stepRulesOf(step)])),
   };
@@ -70,10 +70,10 @@ function stepRulesOf(step: WorkflowStep): StepRules {
       validMs: forward.deadline_ms,
       reversibleMs: compensation?.deadline_ms,
     }),
-    hasInverse: compensation !== undefined && (kind === undefined || CLASSES[kind].hasInverse),
+    hasInverse: compensation !== undefined && (kind === undefined || STEP_CLASS_REQUIREMENTS[kind].hasInverse),
     remembersKeys: provider.remembers_keys === true,
     canBeAsked: provider.status !== 'none',
     remains: compensation?.residual ?? [],
-    closures: closuresOf(step),
+    requiredProofs: requiredProofsOf(step),
   };
 }

@@ -4,7 +4,7 @@
  * says whether times are dates.
  *
  * A step's *inverse* is the call that undoes it, and `forward` lists the calls of the step itself. `timeText` words a time, and
- * `distanceText` how far it is from the present.
+ * `relativeTimeText` how far it is from the present.
  */
 import type {
   RecoveryCommand,
@@ -12,7 +12,7 @@ import type {
   RecoverySaga,
   RecoveryStep,
 } from '../../../properties/results/recovery.ts';
-import { distanceText, type ReportClock, timeText } from '../../../reports/text/moment.ts';
+import { type ReportClock, relativeTimeText, timeText } from '../../../reports/text/moment.ts';
 
 /** Says what is known of a step's effect. `left` is the percentage of one effect that remains at most. */
 export function effectWords({ effect, left, acceptance }: RecoveryStep): string {
@@ -50,13 +50,13 @@ export function callsWords(calls: RecoveryStep['forward'], clock: ReportClock): 
 }
 
 /** Says which proofs of a reversal other parties have given (`contained` or `discharged`), and which are missing. */
-export const closuresWords = ({ closures = [] }: RecoveryStep, clock: ReportClock): string =>
+export const reversalProofWords = ({ closures = [] }: RecoveryStep, clock: ReportClock): string =>
   closures.map(({ closure, at }) => (at === null ? `not ${closure}` : `${closure} ${timeText(at, clock)}`)).join('; ');
 
 const STATUS = { committed: 'it stands', absent: 'no effect', unknown: 'cannot say' } as const;
 
 /** Says what the last status query has returned. */
-export function checksWords(checks: RecoveryStep['checks'], clock: ReportClock): string {
+export function statusQueryWords(checks: RecoveryStep['checks'], clock: ReportClock): string {
   const last = checks.at(-1);
   if (last === undefined) return '';
   return `${STATUS[last.status]} ${timeText(last.at, clock)}${checks.length > 1 ? `, ${checks.length} checks` : ''}`;
@@ -96,7 +96,7 @@ function askWords({ about, step = 'it', provider = 'its service', remoteId, key 
 
 export const deadlineWords = ({ of, step = '', at, owner }: RecoveryDeadline, clock: ReportClock): string => {
   const what = { saga: 'the whole saga', step: `the call of ${step}`, inverse: `undoing ${step}` }[of];
-  return `${what}: ${timeText(at, clock)}, ${distanceText(at, clock)}${owner === undefined ? '' : `, ${owner}`}`;
+  return `${what}: ${timeText(at, clock)}, ${relativeTimeText(at, clock)}${owner === undefined ? '' : `, ${owner}`}`;
 };
 
 /** Lists what identifies the saga outside the journal, such as its order number and its workflow. */
@@ -120,7 +120,7 @@ export function stateWords({ state, closedAs }: RecoverySaga): string {
 const isLastResort = ({ command }: RecoveryCommand): boolean => command === 'accept' || command === 'hand over';
 
 /** Groups the permitted commands under headings, so that a last resort is not read as the next step. */
-export function choicesOf(
+export function permittedCommandGroups(
   commands: readonly RecoveryCommand[],
 ): readonly (readonly [title: string, commands: readonly RecoveryCommand[]])[] {
   const permitted = commands.filter(({ isPermitted }) => isPermitted);

@@ -16,14 +16,14 @@ import { CompositeJudge } from '../../../properties/judge.ts';
 import type { AssumptionId, MonitorSettings, Property, PropertyId } from '../../../properties/property.ts';
 import type { TraceProperty, TraceResult, TraceViolation } from '../../../properties/results/trace-result.ts';
 import { propertyVerdict } from '../../../properties/results/verdict.ts';
-import { sentence } from '../../../properties/sentences.ts';
+import { sentenceOfObservation } from '../../../properties/sentences.ts';
 import { CounterpartCandidates } from './counterpart-candidates.ts';
 import { LineNames } from './line-names.ts';
 import type { SagaHistory } from './saga-histories.ts';
 import type { TraceTimelines } from './trace-timelines.ts';
 import type { UnknownNames } from './unknown-names.ts';
 
-export interface CheckDemands {
+export interface CompositeCheckSettings {
   /** These settings tell the monitors who has written the trace, and which reading of the protocol applies. */
   readonly judgement: MonitorSettings;
   /** If the coordinator is not trusted, properties that need an honest one are judged but not required. */
@@ -43,7 +43,7 @@ const MAX_HISTORY = 256;
 
 export class CompositeCheck {
   private readonly composite: string;
-  private readonly demands: CheckDemands;
+  private readonly demands: CompositeCheckSettings;
   private readonly properties: readonly Property[];
   private readonly timelines: TraceTimelines;
   readonly names: LineNames;
@@ -65,7 +65,7 @@ export class CompositeCheck {
   /** The caller must add each line to `timelines` before it calls `observe`. For a saga, `knownHistory` is the root of the histories under these settings. */
   constructor(
     composite: string,
-    demands: CheckDemands,
+    demands: CompositeCheckSettings,
     properties: readonly Property[],
     timelines: TraceTimelines,
     known?: SagaHistory,
@@ -237,4 +237,4 @@ export class CompositeCheck {
 }
 
 const violationLine = (lead: 'first' | 'then', each: Observation): string =>
-  `${lead} at ${each.at} ms (seq ${each.seq}): ${sentence(each)}`;
+  `${lead} at ${each.at} ms (seq ${each.seq}): ${sentenceOfObservation(each)}`;

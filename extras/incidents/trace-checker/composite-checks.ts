@@ -75,7 +75,7 @@ export class CompositeChecks {
     if (open !== known) this.open.set(name, open);
     const { check } = open;
     const observed = check.observe(observation);
-    if (line !== undefined) check.names.checkAboutAll(observation, line);
+    if (line !== undefined) check.names.checkMisnamedChildField(observation, line);
     if (ENDS.includes(type)) this.ended.add(name);
     if (type === 'saga.closed') this.closed.add(name);
     else if (this.closed.size > 0) this.closed.delete(name);

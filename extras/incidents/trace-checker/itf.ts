@@ -3,12 +3,12 @@
  * *registry step*, which is one party's reaction to one event. Its variables hold the real effects and reservations, and not what a party
  * reports. The format writes an integer as `{"#bigint": "…"}`.
  *
- * A child is `FRESH` until it votes, and `childAfter` gives its state after a line. `log.effective` says that the log's value has really
+ * A child is `FRESH` until it votes, and `childStateAfter` gives its state after a line. `log.effective` says that the log's value has really
  * changed.
  */
 import { childOf, type Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
-import { childAfter, FRESH } from '../../../properties/states-in-words.ts';
+import { childStateAfter, FRESH } from '../../../properties/states-in-words.ts';
 
 const TYPES = { step: 'Int', action: 'Str', log: 'Str', receipt: 'Str', children: 'Str -> Str' } as const;
 
@@ -82,7 +82,7 @@ function applyObservation(
       return;
     default: {
       if (child === undefined) return;
-      const state = childAfter(observation, children.get(child));
+      const state = childStateAfter(observation, children.get(child));
       if (state !== undefined) children.set(child, state);
     }
   }

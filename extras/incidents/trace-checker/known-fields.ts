@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
-import { misspeltName } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
 import { JOURNAL_DETAILS } from '../../sagas/model/journal-details.ts';
 import type { NoteUnknownName } from './unknown-names.ts';
 
@@ -74,7 +74,7 @@ function noteField(name: string, line: JsonObject, { shape, alike }: ObjectField
   const meant = resembled.filter(fits);
   const perhaps = meant.length > 0 ? meant : known.filter((field) => isUnusualValue(field, value) && fits(field));
   if (perhaps.length === 0) note({ kind: 'field', name, known, mayChangeVerdict: false });
-  else note({ kind: 'field', name, known: perhaps, mayChangeVerdict: true, isInDoubt: meant.length === 0 });
+  else note({ kind: 'field', name, known: perhaps, mayChangeVerdict: true, isProvisional: meant.length === 0 });
 }
 
 /** Returns whether this value of the field would say something unusual. An id or a duration does not count, since it would always fit some field. */
@@ -88,7 +88,7 @@ function isUnusualValue(field: string, value: unknown): boolean {
 function resembles(name: string, known: string): boolean {
   const [given, meant] = [name, known].map((each) => each.toLowerCase().replace(/[^a-z\d]/g, '')) as [string, string];
   const isExtended = meant.length >= 5 && given.includes(meant) && given.length <= meant.length + 4;
-  return given === meant || isExtended || misspeltName(given, [meant]) !== undefined;
+  return given === meant || isExtended || intendedNameIfTypo(given, [meant]) !== undefined;
 }
 
 function withKnownFieldsOnly(tree: FieldTree, value: unknown): unknown {
@@ -103,11 +103,11 @@ function withKnownFieldsOnly(tree: FieldTree, value: unknown): unknown {
 }
 
 /** Reports the fields that the schema does not name to `note`, and returns their number. */
-export const unknownFields = (schema: z.ZodType, value: JsonObject, note: NoteUnknownName): number =>
+export const reportUnknownFields = (schema: z.ZodType, value: JsonObject, note: NoteUnknownName): number =>
   reportUnknownIn(cachedFieldTreeOf(schema), value, note);
 
 /** Removes the fields that the schema does not name from a `value` that the schema has accepted as a `T`. */
 export function knownFields<T>(schema: z.ZodType<T>, value: JsonObject, note: NoteUnknownName): Known<T> {
-  const ignored = unknownFields(schema, value, note);
+  const ignored = reportUnknownFields(schema, value, note);
   return { value: (ignored === 0 ? value : withKnownFieldsOnly(cachedFieldTreeOf(schema), value)) as T, ignored };
 }

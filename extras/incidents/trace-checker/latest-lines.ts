@@ -5,7 +5,7 @@
  */
 import type { Observation } from '../../../model/observation.ts';
 
-export const LATEST = 20_000;
+export const LINES_PER_GENERATION = 20_000;
 
 type ByComposite = ReadonlyMap<string, readonly Observation[]>;
 
@@ -15,7 +15,7 @@ export class LatestLines {
   private count = 0;
 
   add(observation: Observation): void {
-    if (this.count === LATEST) {
+    if (this.count === LINES_PER_GENERATION) {
       this.previous = this.current;
       this.current = new Map();
       this.count = 0;

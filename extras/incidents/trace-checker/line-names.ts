@@ -5,7 +5,7 @@
  */
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
 import { CHILD_STATES, REJECTION_CODES, TIMERS } from '../../../model/names.ts';
-import { misspeltName } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
 import {
   childOf,
   type Observation,
@@ -42,7 +42,7 @@ const OF_A_CHILD =
 const NEEDS_CHILD = new Set([...CHECKED_TYPES].filter((type) => OF_A_CHILD.test(type)));
 export const needsChild = (type: ObservationType): boolean => NEEDS_CHILD.has(type);
 
-export function withoutChild(type: ObservationType, field: string): UnknownNameReport {
+export function missingChildReport(type: ObservationType, field: string): UnknownNameReport {
   const why = `names no ${field}, so it is about nothing`;
   return { kind: 'line of the type', name: type, known: [], mayChangeVerdict: true, why };
 }
@@ -57,7 +57,7 @@ export const namedSteps = ({ steps, invariants = [] }: ObservationOf<'saga.start
  * Describes a step that the start of its saga does not list. A step that only reads need not be listed, so the report is provisional until
  * the step's call has had its response. `wasCalled` says that an earlier line of the saga calls a step of this name.
  */
-export function unlistedStep(
+export function unlistedStepReport(
   name: string,
   known: readonly string[],
   type: ObservationType,
@@ -68,7 +68,7 @@ export function unlistedStep(
     !known.some((each) => isMisspellingOf(name, each));
   const isRead = mayRead && wasCalled && type === 'step.answered';
   const why = 'is not listed at the start of its saga';
-  return { kind: 'step', name, known, why, mayChangeVerdict: !isRead, isInDoubt: mayRead && !isRead };
+  return { kind: 'step', name, known, why, mayChangeVerdict: !isRead, isProvisional: mayRead && !isRead };
 }
 
 const CODES = [...REJECTION_CODES, 'DEADLINE', 'EF-047', 'EF-048'];
@@ -116,7 +116,7 @@ export class LineNames {
     /** In a saga, a provider has the role `child` too, and it may crash. */
     const child = transactionKind === 'composite' || needsChild(type) ? childOf(observation) : observation.child;
     if (child === undefined) {
-      if (needsChild(type)) note(withoutChild(type, transactionKind === 'saga' ? 'step' : 'child'));
+      if (needsChild(type)) note(missingChildReport(type, transactionKind === 'saga' ? 'step' : 'child'));
     } else if (this.listed === undefined) this.checkParty(child, 'child');
     else if (transactionKind === 'saga') this.checkStep(child, type);
     else this.checkListed(child, this.unknown.line, type !== 'rejected' || this.openChildren > 0);
@@ -132,7 +132,7 @@ export class LineNames {
   }
 
   /** Without a child, some lines are about all children. `line` still has its unknown fields, of which one may be meant to name a child. */
-  checkAboutAll(observation: Observation, line: JsonObject): void {
+  checkMisnamedChildField(observation: Observation, line: JsonObject): void {
     if (!/^(residual\.accepted|revoked)$/.test(observation.type) || childOf(observation) !== undefined) return;
     for (const [name, value] of Object.entries(line))
       if (!Object.hasOwn(observation, name) && this.listed?.includes(String(value)) === true)
@@ -157,7 +157,7 @@ export class LineNames {
   private checkStep(name: string, type: ObservationType): void {
     const { listed = [], unlistedCalls } = this;
     if (listed.includes(name)) return;
-    this.note(unlistedStep(name, listed, type, unlistedCalls.includes(name)));
+    this.note(unlistedStepReport(name, listed, type, unlistedCalls.includes(name)));
     if (type === 'step.called' && !unlistedCalls.includes(name)) this.unlistedCalls = [...unlistedCalls, name];
   }
 
@@ -194,7 +194,8 @@ function checkKnownValues(observation: Observation, note: NoteUnknownName): void
   const { code: name, type } = observation;
   if (typeof name !== 'string' || CODES.includes(name) || /^EF-\d{3}$/.test(name)) return;
   const mayChangeVerdict =
-    misspeltName(name, CODES) !== undefined || CODES.some((each) => lettersAndDigits(each) === lettersAndDigits(name));
+    intendedNameIfTypo(name, CODES) !== undefined ||
+    CODES.some((each) => lettersAndDigits(each) === lettersAndDigits(name));
   /** An alert may say anything. */
   if (mayChangeVerdict || type !== 'alert')
     note({ kind: 'code', name, known: CODES, mayChangeVerdict, why: 'is unknown, and is taken for a code of its own' });
@@ -209,5 +210,5 @@ function isMisspellingOf(name: string, other: string): boolean {
   if (name === other) return false;
   if (lettersAndDigits(name) === lettersAndDigits(other)) return !name.includes("'") && !other.includes("'");
   const [a, b] = [stem(name), stem(other)];
-  return a.length + b.length >= 5 && misspeltName(a, [b]) !== undefined;
+  return a.length + b.length >= 5 && intendedNameIfTypo(a, [b]) !== undefined;
 }

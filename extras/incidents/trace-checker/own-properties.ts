@@ -6,14 +6,14 @@
  * anything else leaves the property unjudged, unless one of our engines has written the violation into the trace (`stepped`).
  *
  * A monitor's `step` gets its state, its state for the line's child (always null here) and the line, and returns both states with its
- * findings. In `run.ended`, `quiet` says that nothing was under way any more. `evidenceOf` returns the decision that a line proves to its
+ * findings. In `run.ended`, `quiet` says that nothing was under way any more. `decisionProvenBy` returns the decision that a line proves to its
  * party.
  */
 
-import { placeOfKey } from '../../../model/machine/statechart.ts';
+import { dottedPathOfStateKey } from '../../../model/machine/statechart.ts';
 import { childOf, type Observation } from '../../../model/observation.ts';
 import type { GlobalStateView, ModelProperty, PartyView, StateCondition } from '../../../model/system/model.ts';
-import { evidenceOf } from '../../../properties/composite/evidence.ts';
+import { decisionProvenBy } from '../../../properties/composite/evidence.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
 import { anyOf } from '../../own-models/system/state-view.ts';
 
@@ -82,7 +82,7 @@ function statesAfter(seen: ShownStates, observation: Observation): ShownStates {
       children: observation.children.map(({ child }) => ({ name: child, state: 'NEVER_PREPARED', isUp: true })),
     };
   const isChanged = type === 'log.effective' && observation.register === undefined && observation.value !== 'RETIRED';
-  const log = isChanged ? observation.value : (evidenceOf(observation) ?? seen.log);
+  const log = isChanged ? observation.value : (decisionProvenBy(observation) ?? seen.log);
   const isUp = (was: boolean) =>
     role === 'child' && type === 'crashed' ? false : role === 'child' && type === 'restarted' ? true : was;
   const children = seen.children?.map((each) =>
@@ -109,7 +109,7 @@ function viewOf(id: string, name: string, isUp: boolean, states: typeof CHILD_ST
       Object.values(states).flat().includes(tag) ? states[name]?.includes(tag) === true : notShown(`the tag "${tag}"`),
     ),
     matches: anyOf('matches', (wanted: unknown) => {
-      const place = placeOfKey(JSON.stringify([wanted]));
+      const place = dottedPathOfStateKey(JSON.stringify([wanted]));
       return place in states ? `${name}.`.startsWith(`${place}.`) : notShown(`the state ${place}`);
     }),
   };

@@ -30,7 +30,7 @@ import { ownProperty } from './own-properties.ts';
 import { SagaHistory } from './saga-histories.ts';
 import { TraceReader } from './trace-reader.ts';
 import { TraceTimelines } from './trace-timelines.ts';
-import { Unopened } from './unopened.ts';
+import { UnopenedComposites } from './unopened.ts';
 
 export interface TraceCheckOptions {
   /**
@@ -60,7 +60,7 @@ export class TraceCheck {
   private readonly timelines = new TraceTimelines();
   private readonly histories = new SagaHistory();
   private readonly reader: TraceReader;
-  private readonly unopened: Unopened;
+  private readonly unopened: UnopenedComposites;
   /** These are the properties of a composite, with those that the user's draft adds. */
   private readonly properties: readonly Property[];
   private judgement: MonitorSettings = monitorSettingsFor(REFERENCE.switches, 'recorder');
@@ -78,7 +78,7 @@ export class TraceCheck {
         return this.composites.observe(observation, line);
       },
     });
-    this.unopened = new Unopened(this.reader.unknown);
+    this.unopened = new UnopenedComposites(this.reader.unknown);
   }
 
   write(chunk: Uint8Array): Parsed<null> {

@@ -7,12 +7,12 @@
 import { excerpt } from '../../../model/excerpt.ts';
 import { withoutSchemaField } from '../../../model/files/document.ts';
 import { type JsonLine, JsonLines } from '../../../model/files/json-lines.ts';
-import { LineClock } from '../../../model/files/times.ts';
+import { LineTimeConverter } from '../../../model/files/times.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { JsonObject, JsonValue } from '../../../model/json/canonical-json.ts';
 import { validatorOf } from '../../../model/json/compiled-schema.ts';
-import { problemsOf } from '../../../model/json/schema-problems.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { problemsOfZodIssues } from '../../../model/json/schema-problems.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import {
   type Observation,
   type ObservationType,
@@ -52,7 +52,7 @@ const HEADER = JSON.stringify({ format: TRACE_FORMAT, version: TRACE_VERSION });
 export class TraceReader {
   private readonly consumer: TraceConsumer;
   /** The line clock guesses the unit of the trace's times, and converts them to ms. */
-  readonly clock = new LineClock();
+  readonly clock = new LineTimeConverter();
   readonly unknown = new UnknownNames();
   private readonly lines = new JsonLines();
   private problems: readonly InputProblem[] = [];
@@ -105,7 +105,7 @@ export class TraceReader {
       return refused('/version', `The trace has ${found}; supported is version ${TRACE_VERSION}.`, remedy);
     }
     const header = traceHeaderSchema.safeParse(value);
-    if (!header.success) return { ok: false, problems: problemsOf(header.error.issues, value) };
+    if (!header.success) return { ok: false, problems: problemsOfZodIssues(header.error.issues, value) };
     const known = knownFields(traceHeaderSchema, withoutSchemaField(value), this.unknown.note);
     this.hasHeader = true;
     this.ignored += known.ignored;
@@ -122,12 +122,12 @@ export class TraceReader {
       const found =
         type === undefined
           ? 'The field "type" is missing'
-          : `Unknown observation type ${jsonExcerpt(type)}; ${nearestText(String(type), OBSERVATION_TYPES)}`;
+          : `Unknown observation type ${jsonExcerpt(type)}; ${nearestNameAdvice(String(type), OBSERVATION_TYPES)}`;
       return refused('/type', `${found}.`, `Known types: ${OBSERVATION_TYPES.join(', ')}.`);
     }
     const { schema, accepts } = kind;
     const error = accepts(value) ? undefined : schema.safeParse(value).error;
-    if (error !== undefined) return { ok: false, problems: problemsOf(error.issues, value) };
+    if (error !== undefined) return { ok: false, problems: problemsOfZodIssues(error.issues, value) };
     const known = knownFields<Observation>(schema, value, this.unknown.note);
     const { seq, cause } = known.value;
     if (seq !== this.next) return outOfOrder(seq, this.next);

@@ -12,10 +12,10 @@ import { lastEvents } from '../../../properties/last-events.ts';
 import type { MonitorSettings, Property } from '../../../properties/property.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { timelineOf } from '../../../properties/timeline.ts';
-import { LATEST, LatestLines } from './latest-lines.ts';
+import { LatestLines, LINES_PER_GENERATION } from './latest-lines.ts';
 
 /** All timelines of a trace together have at most so many events. */
-const MOST_EVENTS = 3 * LATEST;
+const MOST_EVENTS = 3 * LINES_PER_GENERATION;
 /** A further violation in the same composite gets only so many events, since the first one's timeline shows the beginning. */
 const EVENTS_OF_FURTHER_VIOLATION = 1_000;
 
@@ -63,6 +63,6 @@ export class TraceTimelines {
     /** The timeline shows verdicts only if no line is missing, since a monitor needs the entire history. */
     const judged = trace.length === lines ? properties : [];
     const timeline = timelineOf(withCauses(trace), { properties: judged, judgement, clock: 'ms', witnesses: [] });
-    return lastEvents({ ...timeline, omitted: lines - trace.length }, LATEST);
+    return lastEvents({ ...timeline, omitted: lines - trace.length }, LINES_PER_GENERATION);
   }
 }

@@ -16,7 +16,7 @@ export interface UnknownNameReport extends Pick<UnknownName, 'kind' | 'name' | '
   /** This says what is wrong with the name, if there is more to say than that it is unknown. */
   readonly why?: string;
   /** The report is provisional, and is withdrawn if another line shows the name to be harmless, as with a field on lines of many types. */
-  readonly isInDoubt?: boolean;
+  readonly isProvisional?: boolean;
   /** This is the name's line, if that is not the line that is being read. */
   readonly line?: number;
 }
@@ -34,7 +34,7 @@ export class UnknownNames {
     kind,
     name,
     mayChangeVerdict,
-    isInDoubt,
+    isProvisional: isInDoubt,
     known,
     why = 'is unknown',
     line = this.line,

@@ -9,7 +9,7 @@ import type { UnknownNames } from './unknown-names.ts';
 
 const MOST_KEPT = 100;
 
-export class Unopened {
+export class UnopenedComposites {
   private readonly unknown: UnknownNames;
   /** These composites were opened last. The report suggests the nearest of these names. */
   private readonly opened: string[] = [];

@@ -5,20 +5,25 @@
  *
  * A party's `host` is the party on whose side of a network partition it stays. `SystemRefused` is the error for a mistake in the user's model.
  */
-import { CALLER, type CompositeFacts, type GenericPart, LOG_CLIENT } from '../../../model/composite/generic-part.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import {
+  CALLER_OF_LOG_CLIENT,
+  type CompositeFacts,
+  type GenericPart,
+  LOG_CLIENT,
+} from '../../../model/composite/generic-part.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import {
   type Behaviour,
   type BehaviourReaction,
-  idsOf,
   type ModelFault,
   type ModelledParty,
   type PartyEvent,
   type PartyOutput,
+  partyIdsOfRole,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import { type Cast, castOf } from '../system/roles.ts';
-import { ABANDONED, ANSWER, call } from './party-wiring.ts';
+import { buildPartiesOfRoles, type PartiesOfRoles } from '../system/roles.ts';
+import { ABANDONED, ANSWER, sameStepCall } from './party-wiring.ts';
 
 export class AddedRoles {
   private readonly genericPart: GenericPart | undefined;
@@ -37,7 +42,7 @@ export class AddedRoles {
     this.roles = { ...others, ...(client !== undefined && { [LOG_CLIENT]: { ...client, count: callers.length } }) };
     this.ids = {
       ...builtIn,
-      ...Object.fromEntries(Object.entries(this.roles).map(([role, each]) => [role, idsOf(role, each)])),
+      ...Object.fromEntries(Object.entries(this.roles).map(([role, each]) => [role, partyIdsOfRole(role, each)])),
     };
   }
 
@@ -51,13 +56,18 @@ export class AddedRoles {
     const ids = this.ids[address]?.filter((id) => id !== event.from) ?? all.filter((id) => id === address);
     if (ids.length === 0 && !(address in this.ids))
       throw new SystemRefused(
-        `${event.from} sends ${event.type} to "${address}": ${nearestText(address, [...Object.keys(this.ids), ...all])}`,
+        `${event.from} sends ${event.type} to "${address}": ${nearestNameAdvice(address, [...Object.keys(this.ids), ...all])}`,
       );
     return ids.map((to) => this.routed({ type: 'send', to, event }));
   }
 
   /** Makes the parties, internal events and faults of the added roles. `faults` are those of the composite, which keep their indexes. */
-  cast(faults: readonly ModelFault[], mayCrash: boolean, keepsOrder: boolean, composite: CompositeFacts): Cast {
+  buildParties(
+    faults: readonly ModelFault[],
+    mayCrash: boolean,
+    keepsOrder: boolean,
+    composite: CompositeFacts,
+  ): PartiesOfRoles {
     const roles = { ...this.roles };
     for (const [role, own] of Object.entries(this.roles)) {
       if (role !== LOG_CLIENT && !this.genericPart?.network?.calls?.length) continue;
@@ -68,8 +78,11 @@ export class AddedRoles {
           `${role}: a call is part of its caller's step, so it can neither wait nor be cut by a crash: leave out \`${atomic === false ? 'atomic' : 'unhandled'}\`${role === LOG_CLIENT ? '' : ' or `network.calls`'}`,
         );
     }
-    const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
-    const cast = castOf(roles, {
+    const others = {
+      ...this.builtIn,
+      ...(LOG_CLIENT in this.roles && { [CALLER_OF_LOG_CLIENT]: [CALLER_OF_LOG_CLIENT] }),
+    };
+    const cast = buildPartiesOfRoles(roles, {
       crashes: mayCrash ? this.genericPart?.faults : {},
       others,
       faults,
@@ -103,12 +116,12 @@ export class AddedRoles {
    */
   private routedBehaviour({ id, behaviour: inner }: ModelledParty, caller: string | undefined): Behaviour {
     const outputOf = (output: PartyOutput): PartyOutput => {
-      if (output.type !== 'send' || output.to !== CALLER) return this.routed(output);
+      if (output.type !== 'send' || output.to !== CALLER_OF_LOG_CLIENT) return this.routed(output);
       if (caller === undefined || output.event.type !== 'ANSWER')
         throw new SystemRefused(
-          `${id} sends ${output.event.type} to "${CALLER}": only a ${LOG_CLIENT} has one, and sends it ANSWER`,
+          `${id} sends ${output.event.type} to "${CALLER_OF_LOG_CLIENT}": only a ${LOG_CLIENT} has one, and sends it ANSWER`,
         );
-      return call(caller, { type: ANSWER, value: String(output.event.value) });
+      return sameStepCall(caller, { type: ANSWER, value: String(output.event.value) });
     };
     const wired = (reaction: BehaviourReaction<unknown> | undefined) =>
       reaction && { ...reaction, outputs: reaction.outputs.map(outputOf) };
@@ -118,7 +131,7 @@ export class AddedRoles {
       if (caller === undefined || event.from !== undefined) return wired(inner.react(state, event));
       if (event.type === ABANDONED) return restart(inner.crash?.(state).state ?? state);
       const isAccess = event.type === 'READ' || event.type === 'CAS';
-      const answerUnknown = { state, outputs: [call(caller, { type: ANSWER, value: 'unknown' })] };
+      const answerUnknown = { state, outputs: [sameStepCall(caller, { type: ANSWER, value: 'unknown' })] };
       return wired(inner.react(state, event)) ?? (isAccess ? answerUnknown : undefined);
     };
     return {

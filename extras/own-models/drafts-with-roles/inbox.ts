@@ -10,7 +10,7 @@ import type { EventObject } from '../../../model/machine/setup.ts';
 import type { CompositeMessage } from '../../../model/outputs.ts';
 
 /** Returns a text for all that an event can still cause from this state on. Equal texts mean equal effects, and the empty text means none. */
-export type Futures = (state: ChartState, event: EventObject) => string;
+export type FutureEffectsKey = (state: ChartState, event: EventObject) => string;
 
 export class Inbox {
   /** One message of each kind that the sender's chart has. A message's number is its index here. */
@@ -19,7 +19,7 @@ export class Inbox {
   readonly arrivalEventsOf: (message: CompositeMessage, isRevoked: boolean) => readonly EventObject[];
   private readonly kinds: readonly string[];
   private readonly kindOf: (message: CompositeMessage) => string;
-  private readonly known = new Map<Futures, Map<string, readonly number[]>>();
+  private readonly known = new Map<FutureEffectsKey, Map<string, readonly number[]>>();
 
   constructor(sent: readonly CompositeMessage[], kindOf: Inbox['kindOf'], arrivalEventsOf: Inbox['arrivalEventsOf']) {
     const byKind = new Map(sent.map((message) => [kindOf(message), message]));
@@ -40,7 +40,7 @@ export class Inbox {
   }
 
   /** Returns the waiting messages without those that cause nothing any more, or only what an earlier one causes. */
-  alive(waiting: readonly number[], state: ChartState, futures: Futures): readonly number[] {
+  withoutDeadMessages(waiting: readonly number[], state: ChartState, futures: FutureEffectsKey): readonly number[] {
     if (waiting.length === 0) return waiting;
     const known = this.known.get(futures) ?? new Map<string, readonly number[]>();
     const key = `${state.key}${waiting}`;

@@ -7,9 +7,15 @@
  * abandoned write take effect, and `$go on` takes an access to its next stage. A party's `group` is the kind of its child, such as `preparing`.
  */
 import { eventKey } from '../../../model/machine/setup.ts';
-import type { CompositeMessage, Group, LogAccess } from '../../../model/outputs.ts';
+import type { ChildGroup, CompositeMessage, LogAccess } from '../../../model/outputs.ts';
 import type { InternalEvent, ModelFault, PartyEvent, StateCondition } from '../../../model/system/model.ts';
-import type { AccessOutcome, Assembly, Caller, LogEvent, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type {
+  AccessOutcome,
+  Assembly,
+  LogCaller,
+  LogEvent,
+  SpontaneousEvent,
+} from '../../../sims/model-checker/assembly.ts';
 import type { Inbox } from './inbox.ts';
 import type { AbandonedWrite } from './log-party.ts';
 import { LOG, type PartyWiring } from './party-wiring.ts';
@@ -94,7 +100,7 @@ export class CompositeEvents {
   }
 
   /** Adds an event for each access, each outcome, and each event (`way`) as which the log may see that access. */
-  accesses(party: string, caller: Caller, accesses: readonly LogAccess[]): void {
+  accesses(party: string, caller: LogCaller, accesses: readonly LogAccess[]): void {
     const { eventsAtLog, outcomes } = this.assembly;
     for (const access of accesses) {
       const [usual] = outcomes(caller, access);
@@ -117,7 +123,7 @@ export class CompositeEvents {
   }
 
   /** Adds the events by which a CAS takes effect after its caller has stopped waiting. */
-  abandonedWrites(kind: Caller, accesses: readonly LogAccess[]): void {
+  abandonedWrites(kind: LogCaller, accesses: readonly LogAccess[]): void {
     for (const access of accesses.filter(({ operation }) => operation === 'cas'))
       for (const stage of ['request', 'write'] as const)
         for (const [way, each] of this.assembly.eventsAtLog(access, kind, false).entries()) {
@@ -135,8 +141,8 @@ export class CompositeEvents {
 
   /** Adds a spontaneous event of the assembly at each of `parties`. For the operator, `parties` are the children that its act can be about. */
   spontaneous(
-    each: Spontaneous,
-    parties: readonly { readonly id: string; readonly group?: Group }[],
+    each: SpontaneousEvent,
+    parties: readonly { readonly id: string; readonly group?: ChildGroup }[],
     timing: { readonly when?: StateCondition; readonly after?: number } = {},
   ): void {
     const { name, at, event, eventOnceRevoked, effect, budget: fault, of } = each;

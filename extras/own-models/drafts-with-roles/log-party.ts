@@ -8,9 +8,9 @@
  */
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { canLoseItsValue, type LogAccess, type LogReply, type Output } from '../../../model/outputs.ts';
+import { canBecomeRefusalWithoutValue, type LogAccess, type LogReply, type Output } from '../../../model/outputs.ts';
 import {
   type Behaviour,
   type BehaviourReaction,
@@ -19,15 +19,15 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import type { AccessOutcome, Assembly, Caller, Spontaneous } from '../../../sims/model-checker/assembly.ts';
-import { ANSWER, call, unknownOf } from './party-wiring.ts';
+import type { AccessOutcome, Assembly, LogCaller, SpontaneousEvent } from '../../../sims/model-checker/assembly.ts';
+import { ANSWER, sameStepCall, unknownReplyTo } from './party-wiring.ts';
 import type { ChartStepper } from './steps.ts';
 
 /** A CAS whose caller has stopped waiting, but which may still take effect. At the stage `request` it has not reached the log; at `write` it is half done. */
 export interface AbandonedWrite {
   readonly access: LogAccess;
   readonly stage: 'request' | 'write';
-  readonly kind: Caller;
+  readonly kind: LogCaller;
 }
 
 interface LogState {
@@ -45,7 +45,7 @@ interface LogCall {
   readonly access: LogAccess;
   readonly outcome: AccessOutcome;
   readonly caller: string;
-  readonly kind: Caller;
+  readonly kind: LogCaller;
   readonly client?: string;
 }
 
@@ -56,7 +56,7 @@ type LogInput =
   | ({ readonly type: typeof ANSWER; readonly value: string } & LogCall)
   | { readonly type: '$stray'; readonly stray: AbandonedWrite }
   | { readonly type: '$alone'; readonly stray: AbandonedWrite; readonly way: number }
-  | { readonly type: '$happen'; readonly what: Pick<Spontaneous, 'event' | 'effect'> };
+  | { readonly type: '$happen'; readonly what: Pick<SpontaneousEvent, 'event' | 'effect'> };
 
 type Applied = BehaviourReaction<LogState> & { readonly reply: LogReply | 'later' | undefined };
 
@@ -134,7 +134,9 @@ export class LogParty implements Behaviour<LogState> {
     if (client === undefined || isRefused) return this.answerCaller(applied, asked);
     return {
       state,
-      outputs: [call(client, access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value })],
+      outputs: [
+        sameStepCall(client, access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value }),
+      ],
     };
   }
 
@@ -142,7 +144,7 @@ export class LogParty implements Behaviour<LogState> {
   private applyEvent(state: LogState, event: EventObject): Applied {
     const reaction = this.steps.take(state.chart, event);
     let reply: Applied['reply'];
-    const outputs = this.steps.attested(reaction?.outputs ?? [], event).flatMap((output) => {
+    const outputs = this.steps.justifiedOutputs(reaction?.outputs ?? [], event).flatMap((output) => {
       if (output.type === 'answer') reply = output.reply;
       if (output.type === 'later') reply = 'later';
       return output.type === 'observe' ? [observation('log', output.observation)] : [];
@@ -157,7 +159,7 @@ export class LogParty implements Behaviour<LogState> {
     { access, value, client }: LogCall & { readonly value: string },
   ): Applied {
     if (!RESULTS.includes(value))
-      throw new SystemRefused(`${client} answers with the value "${value}": ${nearestText(value, RESULTS)}`);
+      throw new SystemRefused(`${client} answers with the value "${value}": ${nearestNameAdvice(value, RESULTS)}`);
     const isRead = access.operation === 'read';
     if (value === 'unknown' || value === 'EMPTY')
       return { state, outputs: [], reply: isRead && value === 'EMPTY' ? 'READ.EMPTY' : undefined };
@@ -174,10 +176,13 @@ export class LogParty implements Behaviour<LogState> {
   ): BehaviourReaction<LogState> {
     const isLost = reply === undefined || outcome === 'reply lost';
     const isWithheld =
-      outcome === 'refused without value' && reply !== undefined && reply !== 'later' && canLoseItsValue(reply);
-    const received = isLost ? unknownOf(access) : isWithheld ? 'CAS.refused_no_value' : reply;
+      outcome === 'refused without value' &&
+      reply !== undefined &&
+      reply !== 'later' &&
+      canBecomeRefusalWithoutValue(reply);
+    const received = isLost ? unknownReplyTo(access) : isWithheld ? 'CAS.refused_no_value' : reply;
     const answer = { type: '$answer', reply: received, ...((isLost || isWithheld) && { isAtOnce: true }) };
-    return { state, outputs: [...outputs, call(caller, answer)] };
+    return { state, outputs: [...outputs, sameStepCall(caller, answer)] };
   }
 
   private withAbandonedWrite(state: LogState, stray: AbandonedWrite): LogState {
@@ -203,10 +208,10 @@ export class LogParty implements Behaviour<LogState> {
 
   private takeInternalEvent(
     state: LogState,
-    { event, effect }: Pick<Spontaneous, 'event' | 'effect'>,
+    { event, effect }: Pick<SpontaneousEvent, 'event' | 'effect'>,
   ): BehaviourReaction<LogState> | undefined {
     if (effect === 'revoke composite') {
-      const notices = this.heads.map((head) => call(head, { type: '$mark', mark: 'revoked' }));
+      const notices = this.heads.map((head) => sameStepCall(head, { type: '$mark', mark: 'revoked' }));
       return state.isRevoked
         ? undefined
         : { state: { ...state, isRevoked: true }, outputs: [observation('engine', { type: 'revoked' }), ...notices] };

@@ -4,16 +4,17 @@
  * the draft's added roles. A `place` is a child's index in the act. Saved runs depend on the order of the parties and events.
  */
 
-import { foldsIn } from '../../../model/composite/coordinator.ts';
+import { foldsOfDraft } from '../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../model/composite/draft.ts';
-import { chartOf, isAddressed, outputsIn } from '../../../model/composite/generic-part.ts';
+import { chartOf, mayGetAddressedMessages, outputsIn } from '../../../model/composite/generic-part.ts';
 import { minPostsOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
-import { builtInMachine, type ChartName, kindOfChart, startOfChild } from '../../../model/composite/machines.ts';
+import { builtInMachine, type ChartName, initialStateOfChild, kindOfChart } from '../../../model/composite/machines.ts';
 import { PROMISED } from '../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import { type CompositeMessage, type Group, LOG_REPLIES, type LogAccess } from '../../../model/outputs.ts';
+import { type ChildGroup, type CompositeMessage, LOG_REPLIES, type LogAccess } from '../../../model/outputs.ts';
 import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import {
+  defaultNetworkCapacity,
   type GlobalStateView,
   type Model,
   type ModelledParty,
@@ -22,27 +23,26 @@ import {
   type PartyView,
   repeatsOf,
   type StateCondition,
-  usualCapacity,
 } from '../../../model/system/model.ts';
 import { monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
-import { SECOND } from '../../../sims/composite/engine-observation-ids.ts';
+import { SECOND_COORDINATOR_NAME } from '../../../sims/composite/engine-observation-ids.ts';
 import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
-import { type Caller, type ChildKind, isEdited } from '../../../sims/model-checker/assembly.ts';
+import { type ChildKind, isMachineEditedByDraft, type LogCaller } from '../../../sims/model-checker/assembly.ts';
 import { compositeRules, tellsRetriesApart } from '../../../sims/systems/composite/model-checked/assembly.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { hasOperator, SWEEP } from '../../../sims/systems/composite/model-checked/spontaneous-events.ts';
 import { isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
 import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
-import type { Judging } from '../engine/judging.ts';
-import { caveatsOf } from '../system/sightings.ts';
+import type { MonitorSetup } from '../engine/monitor-setup.ts';
+import { caveatsOf } from '../system/role-warnings.ts';
 import { AddedRoles } from './added-roles.ts';
-import { type Futures, Inbox } from './inbox.ts';
+import { type FutureEffectsKey, Inbox } from './inbox.ts';
 import { CompositeEvents } from './internal-events.ts';
 import { type LogFacts, LogParty } from './log-party.ts';
 import { CompositeParty, type PartyFacts } from './party.ts';
-import { LOG, legText, type PartyWiring } from './party-wiring.ts';
+import { LOG, legGroupAndTags, type PartyWiring } from './party-wiring.ts';
 import { ChartStepper } from './steps.ts';
 
 export interface CompositeModelSetting {
@@ -87,7 +87,7 @@ class Composition {
     readonly id: string;
     readonly chart: ChartName;
     readonly kind: ChildKind;
-    readonly group: Group;
+    readonly group: ChildGroup;
   }[];
   private readonly added: AddedRoles;
   private readonly happenings: CompositeEvents;
@@ -95,7 +95,7 @@ class Composition {
   private readonly sweepsAfter: number;
   private readonly steps = new Map<ChartName, ChartStepper>();
   private readonly inboxes = new Map<string, Inbox>();
-  private readonly futures = new Map<string, Futures>();
+  private readonly futures = new Map<string, FutureEffectsKey>();
 
   constructor(draft: Draft, setting: CompositeModelSetting) {
     const { act, bounds } = setting;
@@ -109,8 +109,9 @@ class Composition {
     this.children = act.children.map((child, place) => ({
       id: `child ${place + 1}`,
       chart:
-        (['child', 'firstChild', 'lastChild'] as const)[startOfChild({ written: { starts } }, place, preparing)] ??
-        'child',
+        (['child', 'firstChild', 'lastChild'] as const)[
+          initialStateOfChild({ written: { starts } }, place, preparing)
+        ] ?? 'child',
       kind: { group: groupOf(child), verification: child.verification },
       group: groupOf(child),
     }));
@@ -164,10 +165,15 @@ class Composition {
           { fault: 'coordinator gone', when: draft.switches.A7 === 'on' ? isStarted : undefined },
         );
     const composite = { children: children.filter(({ group }) => group === 'preparing').length };
-    const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true, keepsOrder, composite);
-    const { order = 'none', loses = true, repeats = true, capacity = usualCapacity(order) } = open?.network ?? {};
+    const cast = this.added.buildParties(happenings.faults, setting.ownFaults ?? true, keepsOrder, composite);
+    const {
+      order = 'none',
+      loses = true,
+      repeats = true,
+      capacity = defaultNetworkCapacity(order),
+    } = open?.network ?? {};
     const links = { order, loses, ...repeatsOf(order, repeats, open?.network?.redelivers) };
-    const { warnings, blindSpot } = caveatsOf(cast.sightings, open?.properties ?? {}, links);
+    const { warnings, blindSpot } = caveatsOf(cast.roleWarnings, open?.properties ?? {}, links);
     return {
       name: setting.act.compositeId,
       parties: [...parties, ...cast.parties],
@@ -236,7 +242,7 @@ class Composition {
   }
 
   /** Returns the accesses to the log that a party may make. A draft with functions gets all, because one of its actions may compute any. */
-  private accessesOf(kind: Caller): readonly LogAccess[] {
+  private accessesOf(kind: LogCaller): readonly LogAccess[] {
     const writes = [{ value: 'ABORT' }, { value: 'COMMIT' }, { value: 'COMMIT', guarded: true }] as const;
     const all: readonly LogAccess[] = [
       { operation: 'read' },
@@ -267,9 +273,9 @@ class Composition {
   }
 
   /** Returns what decides whether a waiting message still matters. It is undefined if the chart can get events that are not known beforehand. */
-  private futuresOf(name: ChartName, inbox: Inbox, mayCrash: boolean): Futures | undefined {
+  private futuresOf(name: ChartName, inbox: Inbox, mayCrash: boolean): FutureEffectsKey | undefined {
     const key = `${name} ${[...this.inboxes.values()].indexOf(inbox)} ${mayCrash}`;
-    if (this.futures.has(key) || isAddressed(this.draft, name)) return this.futures.get(key);
+    if (this.futures.has(key) || mayGetAddressedMessages(this.draft, name)) return this.futures.get(key);
     const kind = kindOfChart(name);
     const orders = this.outputsOf('head').flatMap((output) => (output.type === 'tell' ? [output.order] : []));
     const timers = timersOf(this.draft).map((timer) => `TIMER.${timer}`);
@@ -281,7 +287,7 @@ class Composition {
       ...this.assembly.spontaneous.flatMap(({ at, event }) => (at === kind && event !== undefined ? [event] : [])),
       ...(kind === 'child' && hasOperator(this.draft, this.setting.bounds) ? this.messagesOf('operator') : []),
     ];
-    this.futures.set(key, this.stepsOf(name).futures(possible));
+    this.futures.set(key, this.stepsOf(name).futureEffectsKey(possible));
     return this.futures.get(key);
   }
 
@@ -302,42 +308,43 @@ class Composition {
       id,
       mode,
       inbox,
-      countsCrashes: countsCrashes ? bounds.coordinatorCrashes : 0,
-      steps: this.stepsOf(name),
+      maxCountedCrashes: countsCrashes ? bounds.coordinatorCrashes : 0,
+      stepper: this.stepsOf(name),
       siblings: kind === 'child' ? children.map(({ chart }) => this.stepsOf(chart)) : [],
-      party: head === 1 ? SECOND : undefined,
+      party: head === 1 ? SECOND_COORDINATOR_NAME : undefined,
       group: children[place ?? 0]?.group ?? 'preparing',
-      placeOf: (of) => places.find(([each]) => each === of)?.[1],
+      childIndexOf: (of) => places.find(([each]) => each === of)?.[1],
       link:
         place === undefined
           ? undefined
           : kind === 'leg'
             ? { to: [children[place]?.id as string], inbox: this.inboxOf(place) }
             : { to: heads.map((_, each) => this.legOf(each, place)), inbox: this.inboxOf() },
-      futures: (crashes) => inbox && this.futuresOf(name, inbox, !countsCrashes || crashes < bounds.coordinatorCrashes),
+      futureEffectsKey: (crashes) =>
+        inbox && this.futuresOf(name, inbox, !countsCrashes || crashes < bounds.coordinatorCrashes),
       head: heads[head] as string,
       legs:
         kind === 'head'
           ? children.map(({ group }, at) => ({
               id: this.legOf(head, at),
               group,
-              text: legText(group, this.stepsOf('leg').initial),
+              text: legGroupAndTags(group, this.stepsOf('leg').initial),
             }))
           : [],
-      folds: foldsIn(draft, parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }),
+      folds: foldsOfDraft(draft, parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }),
       recipientsOf: assembly.recipientsOf,
       timers: new Map(
         timers.map((timer, index) => [timer, mode === 'run' ? (this.durations[first + index] as number) : 1]),
       ),
       addressed: (to, event) => added.addressed(to, event),
-      isAtOnce: (access) =>
+      needsNoStepOfItsOwn: (access) =>
         bounds.logAccess === 'atomic' &&
-        assembly.outcomes(kind as Caller, access).join() === 'answered' &&
-        assembly.eventsAtLog(access, kind as Caller, false).length === 1,
+        assembly.outcomes(kind as LogCaller, access).join() === 'answered' &&
+        assembly.eventsAtLog(access, kind as LogCaller, false).length === 1,
       client: added.clientOf(id),
       edited: assembly.edited ?? [],
-      checksRetries: kind === 'child' && isEdited(assembly, 'child') && !tellsRetriesApart(draft),
-      isSplit: bounds.logAccess === 'split' && kind !== 'operator' && added.clientOf(id) === undefined,
+      checksRetries: kind === 'child' && isMachineEditedByDraft(assembly, 'child') && !tellsRetriesApart(draft),
+      splitsLogAccess: bounds.logAccess === 'split' && kind !== 'operator' && added.clientOf(id) === undefined,
     };
     if (inbox !== undefined) this.happenings.deliveries(id, inbox, mode);
     if (kind !== 'leg') this.happenings.accesses(id, kind, this.accessesOf(kind));
@@ -360,7 +367,7 @@ export function compositeJudging(
   draft: Draft,
   { act, mode }: CompositeModelSetting,
   properties: readonly Property[],
-): Judging {
+): MonitorSetup {
   const children = act.children.map((child) => ({
     child: child.child,
     required: child.required,
@@ -394,7 +401,7 @@ export function compositeJudging(
         ({
           name: child.child,
           about: groupOf(child) === 'preparing' ? 'required' : groupOf(child),
-        }) as Judging['children'][number],
+        }) as MonitorSetup['children'][number],
     ),
     prologue: [{ role: 'engine', body: { type: 'composite.issued', children, joinRule: act.joinRule } }],
     ending: undefined,

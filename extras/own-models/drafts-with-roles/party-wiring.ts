@@ -7,10 +7,10 @@ import type { MachineKind } from '../../../model/composite/machines.ts';
 import type { PromiseStatus } from '../../../model/composite/promise-status.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { CompositeMessage, Group, LogAccess, LogReply } from '../../../model/outputs.ts';
+import type { ChildGroup, CompositeMessage, LogAccess, LogReply } from '../../../model/outputs.ts';
 import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
-import type { AccessOutcome, Assembly, Spontaneous } from '../../../sims/model-checker/assembly.ts';
-import type { Futures, Inbox } from './inbox.ts';
+import type { AccessOutcome, Assembly, SpontaneousEvent } from '../../../sims/model-checker/assembly.ts';
+import type { FutureEffectsKey, Inbox } from './inbox.ts';
 import type { ChartStepper } from './steps.ts';
 
 /**
@@ -51,7 +51,7 @@ export type BuiltInPartyInput =
   | { readonly type: '$take'; readonly event: EventObject; readonly isOrder?: true }
   | {
       readonly type: '$happen';
-      readonly what: Pick<Spontaneous, 'event' | 'eventOnceRevoked' | 'effect'>;
+      readonly what: Pick<SpontaneousEvent, 'event' | 'eventOnceRevoked' | 'effect'>;
       readonly about?: string;
     }
   | { readonly type: '$mark'; readonly mark: 'gone' | 'revoked' }
@@ -73,55 +73,56 @@ export type BuiltInPartyInput =
 export interface PartyWiring {
   readonly kind: Exclude<MachineKind, 'log'>;
   readonly id: string;
-  readonly steps: ChartStepper;
+  readonly stepper: ChartStepper;
   /** The charts of all parties of its role, whose state names and tags a property may use too. */
   readonly siblings: readonly ChartStepper[];
   /** The party's name in observations. Only the parts of a second coordinator have one. */
   readonly party: string | undefined;
-  readonly group: Group;
+  readonly group: ChildGroup;
   /** Returns the index of a child in the act, given the id of the child or of its leg. */
-  readonly placeOf: (id: string) => number | undefined;
+  readonly childIndexOf: (id: string) => number | undefined;
   /** Where a plain `send` goes: from a leg to its child, and from a child to its legs. `inbox` is that of the receivers. */
   readonly link: { readonly to: readonly string[]; readonly inbox: Inbox } | undefined;
   readonly inbox: Inbox | undefined;
   /** Returns what decides whether a waiting message still matters, or undefined if no message may be dropped. */
-  readonly futures: (crashes: number) => Futures | undefined;
+  readonly futureEffectsKey: (crashes: number) => FutureEffectsKey | undefined;
   readonly head: string;
-  readonly legs: readonly { readonly id: string; readonly group: Group; readonly text: string }[];
+  readonly legs: readonly { readonly id: string; readonly group: ChildGroup; readonly text: string }[];
   /** The conditions on all legs that a head can wait for, such as "every child has voted yes". */
   readonly folds: readonly Fold[];
   /** Returns the groups of children whose legs get an order of the head. */
-  readonly recipientsOf: (order: string) => readonly Group[];
+  readonly recipientsOf: (order: string) => readonly ChildGroup[];
   readonly timers: ReadonlyMap<string, number>;
   /** Returns the outputs for a message that names its receiver. */
   readonly addressed: (to: string, event: PartyEvent) => readonly PartyOutput[];
   /** Says whether an access has only one possible outcome, so that it needs no step of its own. */
-  readonly isAtOnce: (access: LogAccess) => boolean;
+  readonly needsNoStepOfItsOwn: (access: LogAccess) => boolean;
   /** The id of the party's log client, if the draft has that role. */
   readonly client: string | undefined;
   /** True if the request and the reply of an access are separate steps. */
-  readonly isSplit: boolean;
+  readonly splitsLogAccess: boolean;
   /** The kinds of chart that the draft's file has edited. */
   readonly edited: NonNullable<Assembly['edited']>;
   /** True for an edited child that gets a retry as if it were the first message. Its chart is then checked to treat the two alike. */
   readonly checksRetries: boolean;
   /** The most crashes of its coordinator that a leg counts. */
-  readonly countsCrashes: number;
+  readonly maxCountedCrashes: number;
   /** In `search` a delivered message stays in the inbox. So it does in `ends`, where one that is never taken is still observed. In a `run` it is used up. */
   readonly mode: 'search' | 'ends' | 'run';
 }
 
 export const LOG = 'log';
 
-export const call = (to: string, event: object): PartyOutput => ({
+export const sameStepCall = (to: string, event: object): PartyOutput => ({
   type: 'send',
   to,
   event: event as PartyEvent,
   isCall: true,
 });
-export const unknownOf = ({ operation }: LogAccess): LogReply =>
+export const unknownReplyTo = ({ operation }: LogAccess): LogReply =>
   operation === 'read' ? 'READ.unknown' : 'CAS.unknown';
-export const legText = (group: Group, { tags }: ChartState): string => [group, ...[...tags].sort()].join('|');
+export const legGroupAndTags = (group: ChildGroup, { tags }: ChartState): string =>
+  [group, ...[...tags].sort()].join('|');
 
 /** The type of the event that a log client gets when its caller has stopped waiting. */
 export const ABANDONED = 'the end of its caller';

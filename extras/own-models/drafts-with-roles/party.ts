@@ -14,13 +14,19 @@ import { foldHolds } from '../../../model/composite/coordinator.ts';
 import { effectiveOutputs } from '../../../model/composite/crash.ts';
 import { ROLE_OF } from '../../../model/composite/output-checks.ts';
 import { promiseStatusAfter } from '../../../model/composite/promise-status.ts';
-import { areAlike, retryOf } from '../../../model/composite/retries.ts';
-import { abandoned, accessStartedOn, replyEventFor } from '../../../model/composite/rogue-writes.ts';
+import { areSameChartReaction, retryOf } from '../../../model/composite/retries.ts';
+import { accessStartedOn, replyEventFor, withoutLieMark } from '../../../model/composite/rogue-writes.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { type CompositeMessage, GROUPS, type LogReply, type Output, SENDER } from '../../../model/outputs.ts';
+import {
+  BACK_TO_SENDER,
+  CHILD_GROUPS,
+  type CompositeMessage,
+  type LogReply,
+  type Output,
+} from '../../../model/outputs.ts';
 import {
   type Behaviour,
   type BehaviourReaction,
@@ -29,21 +35,21 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import { receivedBody } from '../../../sims/composite/compiled-draft.ts';
-import { accessIndex, answerBody, invokedBody } from '../../../sims/composite/log-accesses.ts';
-import { type AccessOutcome, crashesAnywhere } from '../../../sims/model-checker/assembly.ts';
+import { observationOfReceivedEvent } from '../../../sims/composite/compiled-draft.ts';
+import { accessIndex, observationOfLogReply, observationOfLogRequest } from '../../../sims/composite/log-accesses.ts';
+import { type AccessOutcome, mayHeadCrashInAnyState } from '../../../sims/model-checker/assembly.ts';
 
 import {
   ABANDONED,
   ANSWER,
   type BuiltInPartyInput,
   type BuiltInPartyState,
-  call,
   LOG,
-  legText,
+  legGroupAndTags,
   type PartyWiring,
   type PendingLogAccess,
-  unknownOf,
+  sameStepCall,
+  unknownReplyTo,
 } from './party-wiring.ts';
 
 /** A head that takes more folds than this in one step is taken to loop. A fold is a condition on all legs, such as "every child has voted yes". */
@@ -62,14 +68,14 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   }
 
   start(): BehaviourReaction<BuiltInPartyState> {
-    const { steps, legs } = this.wiring;
+    const { stepper: steps, legs } = this.wiring;
     const tags = legs.map(({ text }) => text).sort();
     const idle = { waiting: [], pending: null, isDown: false, marks: [], crashes: 0, about: null };
     return { state: { chart: steps.initial, legs: tags, promise: 'none', ...idle }, outputs: [] };
   }
 
   computed(): ComputedMachine {
-    return this.wiring.steps.computed();
+    return this.wiring.stepper.computed();
   }
 
   key({ chart, waiting, pending, isDown, promise, marks, legs, crashes, about }: BuiltInPartyState): string {
@@ -77,7 +83,7 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   }
 
   view({ chart, isDown, marks, promise }: BuiltInPartyState): PartyFacts & StateView {
-    return { ...this.wiring.steps.view(chart, isDown, this.wiring.siblings), marks, promise, tags: chart.tags };
+    return { ...this.wiring.stepper.view(chart, isDown, this.wiring.siblings), marks, promise, tags: chart.tags };
   }
 
   renamed(state: BuiltInPartyState, names: ReadonlyMap<string, string>): BuiltInPartyState {
@@ -160,12 +166,12 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     first: readonly PartyOutput[] = [],
     { isOrder = false, depth = 0 }: { readonly isOrder?: boolean; readonly depth?: number } = {},
   ): Result {
-    const { kind, id, steps, head, group, countsCrashes } = this.wiring;
+    const { kind, id, stepper: steps, head, group, maxCountedCrashes: countsCrashes } = this.wiring;
     const reaction = steps.take(state.chart, event);
     if (this.wiring.checksRetries) this.checkRetryOf(event, state.chart);
     if (reaction === null) return undefined;
     const crashes = Math.min(countsCrashes, state.crashes + Number(event.type === 'CRASH'));
-    const effective = effectiveOutputs(event.type, steps.attested(reaction.outputs, event, isOrder));
+    const effective = effectiveOutputs(event.type, steps.justifiedOutputs(reaction.outputs, event, isOrder));
     const promise = kind === 'child' ? promiseStatusAfter(state.promise, effective) : state.promise;
     let after = this.withoutDeadMessages({ ...state, chart: reaction.target, crashes, promise });
     /** `takeAddressed` has already observed a message that names its sender. */
@@ -177,22 +183,23 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     if (access !== undefined) {
       outputs.push(...this.abandonAccess(after));
       after = { ...after, pending: { access: accessStartedOn(event, access), stage: 'request' } };
-      const isAtOnce = this.wiring.isAtOnce(access) && !/^(READ|CAS)\./.test(event.type);
+      const isAtOnce = this.wiring.needsNoStepOfItsOwn(access) && !/^(READ|CAS)\./.test(event.type);
       const asked = isAtOnce ? this.beginAccess(after, 'answered', 0) : undefined;
       after = asked?.state ?? after;
       outputs.push(...(asked?.outputs ?? []));
     }
-    const [was, is] = [legText(group, state.chart), legText(group, after.chart)];
-    if (kind === 'leg' && was !== is) outputs.push(call(head, { type: '$tags', before: was, after: is, isOrder }));
+    const [was, is] = [legGroupAndTags(group, state.chart), legGroupAndTags(group, after.chart)];
+    if (kind === 'leg' && was !== is)
+      outputs.push(sameStepCall(head, { type: '$tags', before: was, after: is, isOrder }));
     if (kind === 'head' && this.handlesAnyFold(after.chart))
-      outputs.push(call(id, { type: '$settle', depth: depth + 1 }));
+      outputs.push(sameStepCall(id, { type: '$settle', depth: depth + 1 }));
     return { state: after.pending === null ? { ...after, about: null } : after, outputs };
   }
 
   private checkRetryOf(event: EventObject, chart: ChartState): void {
-    const { id, steps } = this.wiring;
+    const { id, stepper: steps } = this.wiring;
     const retry = retryOf(event);
-    if (retry === undefined || areAlike(steps.take(chart, event), steps.take(chart, retry))) return;
+    if (retry === undefined || areSameChartReaction(steps.take(chart, event), steps.take(chart, retry))) return;
     throw new SystemRefused(
       `${id} tells a retry of ${event.type} from the first one, but only in a state that the data of a message leads to: let the leg send its retry under a type of your own`,
     );
@@ -204,21 +211,23 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
       case 'observe':
         return [this.observe(output.observation, undefined, about ?? id)];
       case 'call':
-        return [this.observe(invokedBody(accessIndex(output.access)))];
+        return [this.observe(observationOfLogRequest(accessIndex(output.access)))];
       case 'tell': {
         const recipients = legs.filter(({ group }) => recipientsOf(output.order).includes(group));
-        return recipients.map((leg) => call(leg.id, { type: '$take', event: { type: output.order }, isOrder: true }));
+        return recipients.map((leg) =>
+          sameStepCall(leg.id, { type: '$take', event: { type: output.order }, isOrder: true }),
+        );
       }
       case 'send': {
         const { message, to } = output;
-        const address = to === SENDER ? (event as PartyEvent).from : to;
+        const address = to === BACK_TO_SENDER ? (event as PartyEvent).from : to;
         if (to !== undefined && typeof address !== 'string')
           throw new SystemRefused(`${id} replies to ${event.type}, which has no sender: use send() or sendTo()`);
         if (typeof address === 'string') return addressed(address, { ...message, from: id });
-        if (link === undefined) return about === null ? [] : [call(about, { type: '$take', event: message })];
+        if (link === undefined) return about === null ? [] : [sameStepCall(about, { type: '$take', event: message })];
         const isCall = mode !== 'run' && link.inbox.numberOf(message) >= 0;
         const sent = 'from' in message ? { type: '$arrive', message } : message;
-        return link.to.map((each) => (isCall ? call(each, sent) : { type: 'send', to: each, event: sent }));
+        return link.to.map((each) => (isCall ? sameStepCall(each, sent) : { type: 'send', to: each, event: sent }));
       }
       case 'arm': {
         const { timer, mode: how } = output;
@@ -236,24 +245,24 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   }
 
   private observe(body: ObservationBody, role?: 'engine', about = this.wiring.id): PartyOutput {
-    const { kind, party, placeOf } = this.wiring;
+    const { kind, party, childIndexOf: placeOf } = this.wiring;
     const child = placeOf(about);
     const named = role === undefined && party !== undefined && { party };
     return { type: 'observe', role: role ?? ROLE_OF[kind], ...named, ...(child !== undefined && { child }), body };
   }
 
   private handlesAnyFold(chart: ChartState): boolean {
-    return this.wiring.folds.some(({ event }) => this.wiring.steps.take(chart, event) !== null);
+    return this.wiring.folds.some(({ event }) => this.wiring.stepper.take(chart, event) !== null);
   }
 
   /** Takes the first fold that holds and that the head handles. */
   private takeFold(state: BuiltInPartyState, depth: number): Result {
-    const { folds, steps, id } = this.wiring;
+    const { folds, stepper: steps, id } = this.wiring;
     if (state.isDown) return undefined;
     if (depth > MOST_FOLDS)
       throw new SystemRefused(`${id}: it never comes to rest; a fold must lead to a state that ignores it`);
     const legs = state.legs.map((each) => each.split('|'));
-    const [preparing = [], unprepared = [], optional = []] = GROUPS.map((group) =>
+    const [preparing = [], unprepared = [], optional = []] = CHILD_GROUPS.map((group) =>
       legs.flatMap(([of, ...tags]) => (of === group ? [new Set(tags)] : [])),
     );
     const fold = folds.find(
@@ -265,11 +274,11 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   // ---- messages --------------------------------------------------------------------------------------------------------
 
   private withoutDeadMessages(state: BuiltInPartyState): BuiltInPartyState {
-    const { inbox, futures, mode } = this.wiring;
+    const { inbox, futureEffectsKey: futures, mode } = this.wiring;
     const future = mode === 'run' ? undefined : futures(state.crashes);
     return inbox === undefined || future === undefined
       ? state
-      : { ...state, waiting: inbox.alive(state.waiting, state.chart, future) };
+      : { ...state, waiting: inbox.withoutDeadMessages(state.waiting, state.chart, future) };
   }
 
   /** Puts a message into the inbox. In a seeded run it is taken at once, unless the sink has a choice of responses. */
@@ -307,7 +316,7 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   }
 
   private receiptOutputs(event: EventObject): readonly PartyOutput[] {
-    const body = this.wiring.kind === 'child' ? receivedBody(event) : undefined;
+    const body = this.wiring.kind === 'child' ? observationOfReceivedEvent(event) : undefined;
     return body === undefined ? [] : [this.observe(body)];
   }
 
@@ -316,7 +325,7 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   private beginAccess(state: BuiltInPartyState, outcome: AccessOutcome, way: number): Result {
     const { access } = state.pending as PendingLogAccess;
     return outcome === 'unreachable'
-      ? this.takeReply(state, unknownOf(access))
+      ? this.takeReply(state, unknownReplyTo(access))
       : this.toLog(state, { type: '$access', way }, outcome);
   }
 
@@ -324,7 +333,7 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     const { access } = state.pending as PendingLogAccess;
     const { id, kind, client } = this.wiring;
     const asked = { ...event, access, outcome, caller: id, kind, ...(client !== undefined && { client }) };
-    return { state: { ...state, pending: { access, stage: 'sent', outcome } }, outputs: [call(LOG, asked)] };
+    return { state: { ...state, pending: { access, stage: 'sent', outcome } }, outputs: [sameStepCall(LOG, asked)] };
   }
 
   private takeAnswer(
@@ -333,13 +342,13 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     { reply, isAtOnce }: Extract<BuiltInPartyInput, { type: '$answer' }>,
   ): Result {
     if (reply === 'later') return { state: { ...state, pending: { access, stage: 'write' } }, outputs: [] };
-    if (isAtOnce === true || !this.wiring.isSplit) return this.takeReply(state, reply);
+    if (isAtOnce === true || !this.wiring.splitsLogAccess) return this.takeReply(state, reply);
     return { state: { ...state, pending: { access, stage: 'reply', reply } }, outputs: [] };
   }
 
   private takeReply(state: BuiltInPartyState, reply: LogReply): BehaviourReaction<BuiltInPartyState> {
     const { access } = state.pending as PendingLogAccess;
-    const observed = this.observe(answerBody(reply, accessIndex(access)));
+    const observed = this.observe(observationOfLogReply(reply, accessIndex(access)));
     const idle = { ...state, pending: null };
     return (
       this.takeEvent(idle, { type: replyEventFor(access, reply) }, [observed]) ?? {
@@ -351,12 +360,14 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
 
   /** Gives up the pending access. A CAS may still take effect after its caller has stopped waiting, so the log is told of it. */
   private abandonAccess({ pending }: BuiltInPartyState): readonly PartyOutput[] {
-    const { client, isSplit, kind } = this.wiring;
+    const { client, splitsLogAccess: isSplit, kind } = this.wiring;
     if (pending === null) return [];
     const { access, stage } = pending;
-    if (client !== undefined) return stage === 'sent' ? [call(client, { type: ABANDONED })] : [];
+    if (client !== undefined) return stage === 'sent' ? [sameStepCall(client, { type: ABANDONED })] : [];
     const mayStillWrite = access.operation === 'cas' && (stage === 'write' || (stage === 'request' && isSplit));
-    return mayStillWrite ? [call(LOG, { type: '$stray', stray: { access: abandoned(access), stage, kind } })] : [];
+    return mayStillWrite
+      ? [sameStepCall(LOG, { type: '$stray', stray: { access: withoutLieMark(access), stage, kind } })]
+      : [];
   }
 
   // ---- faults ----------------------------------------------------------------------------------------------------------
@@ -374,21 +385,23 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
 
   /** The built-in legs ignore every message while their coordinator is down. Edited legs have to be told of the crash and the restart. */
   private toLegs(isDown: boolean): readonly PartyOutput[] {
-    return crashesAnywhere(this.wiring) ? this.wiring.legs.map(({ id }) => call(id, { type: '$host', isDown })) : [];
+    return mayHeadCrashInAnyState(this.wiring)
+      ? this.wiring.legs.map(({ id }) => sameStepCall(id, { type: '$host', isDown }))
+      : [];
   }
 
   private takeInternalEvent(
     state: BuiltInPartyState,
     { event, eventOnceRevoked, effect }: Extract<BuiltInPartyInput, { type: '$happen' }>['what'],
   ): Result {
-    const { kind, steps, timers, mode } = this.wiring;
+    const { kind, stepper: steps, timers, mode } = this.wiring;
     const isRevoked = state.marks.includes('revoked');
     const taken = ((isRevoked ? eventOnceRevoked : undefined) ?? event) as EventObject;
     const marked = (mark: string): BuiltInPartyState => ({
       ...state,
       marks: [...new Set([...state.marks, mark])].sort(),
     });
-    const needsNoHandler = kind === 'child' || effect === 'restart' || crashesAnywhere(this.wiring);
+    const needsNoHandler = kind === 'child' || effect === 'restart' || mayHeadCrashInAnyState(this.wiring);
     const reactTo = (after: BuiltInPartyState, first: readonly PartyOutput[]): Result =>
       this.takeEvent(after, taken, first) ?? (needsNoHandler ? { state: after, outputs: first } : undefined);
     if (effect === 'revoke handle') {

@@ -14,13 +14,13 @@ import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
 import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
-import type { Provable } from '../../../sims/prover/provable.ts';
+import type { ProverInput } from '../../../sims/prover/provable.ts';
 import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { everyKindOf } from '../../../sims/systems/composite/proved/problems.ts';
+import { actWithEveryKindOfChild } from '../../../sims/systems/composite/proved/problems.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { type CompositeSearch, searchesFor } from '../../../sims/systems/composite/proved/searches.ts';
 import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
@@ -50,7 +50,7 @@ export function draftForProof(draft: Draft): (Draft & { readonly calledRoles: Ro
 }
 
 /** Limits the proof if closure (T2) cannot be proved: that proof assumes that every party comes back, and that no sender ever waits for room. */
-function refusalOfClosure({ network }: GenericPart, { mayStop }: RoleTable): Provable['beyond'] {
+function refusalOfClosure({ network }: GenericPart, { mayStop }: RoleTable): ProverInput['beyond'] {
   if (network?.capacity === undefined && !mayStop) return undefined;
   const { message } = new ProofRefused(`closure under ${mayStop ? 'faults.stop' : 'network.capacity'}`);
   return { why: message, view: null, only: ['T2'] };
@@ -61,7 +61,7 @@ function* refuting(
   draft: Draft,
   properties: readonly Property[],
   searches: readonly CompositeSearch[],
-): Slices<ReadonlyMap<string, ReportedFailure>> {
+): InterruptibleWork<ReadonlyMap<string, ReportedFailure>> {
   const found = new Map<string, ReportedFailure>();
   for (const { act, bounds, fairness } of searches)
     for (const kind of fairness === undefined ? (['safety'] as const) : (['safety', 'liveness'] as const))
@@ -90,7 +90,7 @@ export function provableWithRoles(
   like: Act,
   faults: readonly CompositeBounds[],
   focus: readonly string[] = [],
-): Provable {
+): ProverInput {
   const tabled = draftForProof(draft);
   const isRefused = tabled instanceof MachineRefused;
   const provable = provableComposite(isRefused ? draft : tabled, like, faults, focus);
@@ -98,7 +98,7 @@ export function provableWithRoles(
     ? { why: tabled.message, view: null }
     : (provable.beyond ?? refusalOfClosure(draft.open as GenericPart, tabled.calledRoles));
   const searched = withoutOwnProperties(draft);
-  const searches = searchesFor(draft, everyKindOf(like), faults, focus)
+  const searches = searchesFor(draft, actWithEveryKindOfChild(like), faults, focus)
     .flat()
     .filter(({ bounds }) => bounds.composites === 1);
   const plans = faults.map((bounds) => {

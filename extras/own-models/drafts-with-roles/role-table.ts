@@ -6,7 +6,7 @@
  *
  * A crash is modelled by two things: a call to a party that may crash can be missed, and such a party can restart at any moment.
  *
- * A role is *silent* if it sends nothing, so the table leaves it out. `UNNAMED` has the ids that stand for any child and any head as a sender.
+ * A role is *silent* if it sends nothing, so the table leaves it out. `PLACEHOLDER_SENDERS` has the ids that stand for any child and any head as a sender.
  */
 import {
   type CalledRoles,
@@ -15,22 +15,26 @@ import {
   type RoleEvent,
   type RoleStep,
 } from '../../../model/composite/called-roles.ts';
-import { CALLER, type GenericPart, LOG_CLIENT } from '../../../model/composite/generic-part.ts';
-import { isSilent, refuseReadOfSender, roleIn } from '../../../model/composite/tables-for-proof.ts';
-import { hasUnnamedSender, readsSender, UNNAMED } from '../../../model/composite/unnamed-senders.ts';
+import { CALLER_OF_LOG_CLIENT, type GenericPart, LOG_CLIENT } from '../../../model/composite/generic-part.ts';
+import {
+  isRoleThatNeverSends,
+  refuseReadOfSender,
+  roleOfPartyAddress,
+} from '../../../model/composite/tables-for-proof.ts';
+import { hasPlaceholderSender, PLACEHOLDER_SENDERS, readsSender } from '../../../model/composite/unnamed-senders.ts';
 import type { CompositeMessage, LogAccess } from '../../../model/outputs.ts';
 import { Chart } from '../../../model/system/chart.ts';
 import { dataText } from '../../../model/system/data.ts';
 import {
   type BehaviourReaction,
   type InternalEvent,
-  idsOf,
   type ModelledParty,
   type PartyEvent,
+  partyIdsOfRole,
 } from '../../../model/system/model.ts';
 import { Interner } from '../../../sims/model-checker/state/interner.ts';
 import type { MachineState } from '../system/machine-state.ts';
-import { castOf } from '../system/roles.ts';
+import { buildPartiesOfRoles } from '../system/roles.ts';
 
 /** The id of the client whose access is under way. No draft knows this id, so only a reply reaches that client. */
 const CLIENT = 'any log client';
@@ -70,7 +74,7 @@ function refuseUnfitRoles({ roles, network }: GenericPart, sending: readonly str
     const isClient = role === LOG_CLIENT;
     if (!isClient && network?.calls?.includes(role) !== true)
       throw new ProofRefused(`the role ${role}, which sends messages and is not under network.calls`);
-    const address = sends.find(({ to }) => to !== undefined && ['head', 'child'].includes(roleIn(to)))?.to;
+    const address = sends.find(({ to }) => to !== undefined && ['head', 'child'].includes(roleOfPartyAddress(to)))?.to;
     if (address !== undefined) throw new ProofRefused(`a message from the role ${role} to "${address}"`);
     const waitsForOutside = spontaneous.some((each) => 'when' in each) || nodes.some(({ invoke }) => invoke.length > 0);
     if (isClient && (input !== undefined || faults.length > 0 || waitsForOutside))
@@ -97,17 +101,21 @@ export class RoleTable implements CalledRoles {
   /** Throws `MachineRefused` if the prover cannot cover the roles. */
   constructor(genericPart: GenericPart) {
     const names = Object.keys(genericPart.roles);
-    const sending = names.filter((role) => !isSilent(genericPart, role));
+    const sending = names.filter((role) => !isRoleThatNeverSends(genericPart, role));
     refuseUnfitRoles(genericPart, sending);
     const entries = Object.entries(genericPart.roles);
     const roles = entries
       .filter(([role]) => sending.includes(role))
       .map(([role, definition]) => [role === LOG_CLIENT ? CLIENT : role, { ...definition, atomic: true }]);
-    const silent = entries.filter(([role]) => !sending.includes(role)).map(([role, each]) => [role, idsOf(role, each)]);
-    const outside = ['head', 'child', CALLER, LOG_CLIENT, ...Object.values(UNNAMED)].map((id) => [id, [id]]);
+    const silent = entries
+      .filter(([role]) => !sending.includes(role))
+      .map(([role, each]) => [role, partyIdsOfRole(role, each)]);
+    const outside = ['head', 'child', CALLER_OF_LOG_CLIENT, LOG_CLIENT, ...Object.values(PLACEHOLDER_SENDERS)].map(
+      (id) => [id, [id]],
+    );
     const ofSending = (times: object = {}) =>
       Object.fromEntries(Object.entries(times).filter(([role]) => sending.includes(role)));
-    const { parties, happenings } = castOf(Object.fromEntries(roles), {
+    const { parties, happenings } = buildPartiesOfRoles(Object.fromEntries(roles), {
       crashes: { crash: ofSending(genericPart.faults?.crash), stop: ofSending(genericPart.faults?.stop) },
       others: Object.fromEntries([...outside, ...silent]),
       keepsOrder: true,
@@ -128,7 +136,10 @@ export class RoleTable implements CalledRoles {
   send(roles: number, to: string, message: CompositeMessage): readonly RoleStep[] {
     return this.cached(`${roles} ${to} ${dataText(message, true)}`, () => {
       const definition = this.genericPart.roles[to];
-      const calls = (definition === undefined ? [to] : idsOf(to, definition)).map((id) => ({ to: id, event: message }));
+      const calls = (definition === undefined ? [to] : partyIdsOfRole(to, definition)).map((id) => ({
+        to: id,
+        event: message,
+      }));
       return this.runCalls({ ...this.stepBegunIn(roles), waiting: calls });
     });
   }
@@ -207,18 +218,24 @@ export class RoleTable implements CalledRoles {
     const state = this.stateOf(chain, party);
     const reaction = this.reactions.getOrInsertComputed(`${party.id} ${state.key} ${dataText(event, true)}`, () => {
       const computed = party.behaviour.react(state, event);
-      const isUnnamed = hasUnnamedSender(event) || event.from === CLIENT;
+      const isUnnamed = hasPlaceholderSender(event) || event.from === CLIENT;
       if (isUnnamed && readsSender(state.snapshot, event)) refuseReadOfSender(nameOf(party), event);
       return computed;
     });
     return reaction && this.withReaction(chain, party, reaction);
   }
 
-  private withReaction(chain: StepInProgress, party: ModelledParty, reaction: BehaviourReaction<unknown>): StepInProgress {
+  private withReaction(
+    chain: StepInProgress,
+    party: ModelledParty,
+    reaction: BehaviourReaction<unknown>,
+  ): StepInProgress {
     const state = reaction.state as MachineState;
     const calls = reaction.outputs.flatMap((output): readonly RoleCall[] => {
       if (output.type === 'arm') throw new ProofRefused(`a timer of the role ${nameOf(party)}`);
-      return output.type === 'send' && !isSilent(this.genericPart, roleIn(output.to)) ? [output] : [];
+      return output.type === 'send' && !isRoleThatNeverSends(this.genericPart, roleOfPartyAddress(output.to))
+        ? [output]
+        : [];
     });
     const changed =
       party === this.client ? { client: state } : { states: chain.states.with(this.parties.indexOf(party), state) };
@@ -236,7 +253,7 @@ export class RoleTable implements CalledRoles {
     if (chain.answer !== undefined)
       throw new ProofRefused(`a ${LOG_CLIENT} that answers before its last call has ended`);
     const answer = ANSWERS.find((value) => value === event.value);
-    if (to === CALLER && event.from === CLIENT && event.type === 'ANSWER' && answer !== undefined)
+    if (to === CALLER_OF_LOG_CLIENT && event.from === CLIENT && event.type === 'ANSWER' && answer !== undefined)
       return this.runCalls({ ...chain, answer });
     const party = to === CLIENT && chain.client !== undefined ? this.client : this.parties.find(({ id }) => id === to);
     if (party === undefined) throw new ProofRefused(`the message ${event.type} from ${event.from} to ${to}`);

@@ -3,19 +3,19 @@
  * setting into failure files, and reads it back for a replay. The mode `search` checks safety, and `ends` checks liveness. The property TB bounds
  * time, which no search here can check.
  *
- * `ownFaults` says whether the draft's added roles may crash or stop. `Slices` is a generator that yields its progress, and can be interrupted.
+ * `ownFaults` says whether the draft's added roles may crash or stop. `InterruptibleWork` is a generator that yields its progress, and can be interrupted.
  */
 
 import * as z from 'zod';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
-import { problemsOf } from '../../../model/json/schema-problems.ts';
+import { problemsOfZodIssues } from '../../../model/json/schema-problems.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, whyNotSimulable } from '../../../sims/composite/act.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { allowedText } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
+import { allowOptionValue } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import {
   compositeBounds,
@@ -89,7 +89,7 @@ export function systemOfSearch(
   monitors = monitorsOf(draft, search),
 ): GenericSystem {
   const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
-  const faults = { allow: allowedText(bounds), logAccess: bounds.logAccess, ...storedDishonesty(draft) };
+  const faults = { allow: allowOptionValue(bounds), logAccess: bounds.logAccess, ...storedDishonesty(draft) };
   return genericComposite(draft, search, monitors, { composite: { act, ...faults, mode, onlyOwn, ownFaults } });
 }
 
@@ -98,7 +98,7 @@ export const searching = (
   draft: Draft,
   search: GenericCompositeSearch,
   options: Omit<GenericVerificationOptions, 'liveness'>,
-): Slices<Verified> =>
+): InterruptibleWork<VerificationOutput> =>
   verifyingGeneric(systemOfSearch(draft, search), { ...options, liveness: search.mode === 'ends' });
 
 const savedSchema = compositeSettingSchema.extend({
@@ -110,7 +110,7 @@ const savedSchema = compositeSettingSchema.extend({
 /** Makes the system of a saved failure again. `saved` is what `systemOfSearch` has put into the file's setting. */
 export function systemOfSaved(draft: Draft, saved: unknown): Parsed<GenericSystem> {
   const read = savedSchema.safeParse(saved);
-  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, saved) };
+  if (!read.success) return { ok: false, problems: problemsOfZodIssues(read.error.issues, saved) };
   const misfit = whyNotSimulable(read.data.act, draft.switches.profile);
   if (misfit !== undefined) return { ok: false, problems: [misfit] };
   const bounds = compositeBounds(read.data);

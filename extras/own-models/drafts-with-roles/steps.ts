@@ -2,28 +2,28 @@
  * Steps the XState chart of a built-in role, such as the child, for `party.ts` and `log-party.ts`. On the generic engine an event may carry any data,
  * so events are numbered as they come, and the chart's list of events (its `alphabet`) grows. Reactions are cached by those numbers.
  *
- * `placeOfKey` turns the key of a state into its dotted name. `anyOf` lets `hasTag` and `matches` take several arguments. `computed` offers sample
+ * `dottedPathOfStateKey` turns the key of a state into its dotted name. `anyOf` lets `hasTag` and `matches` take several arguments. `computed` offers sample
  * steps to the check that a machine keeps no state outside its context.
  */
 
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { MACHINE_BUILDERS, type MachineKind } from '../../../model/composite/machines.ts';
-import { OBSERVABLE } from '../../../model/composite/observable.ts';
+import { ALLOWED_OBSERVATIONS } from '../../../model/composite/observable.ts';
 import { checkOutput } from '../../../model/composite/output-checks.ts';
 import { messageText } from '../../../model/composite/received-events.ts';
-import { causeOf, isOutputAllowed } from '../../../model/machine/attested.ts';
+import { causeOf, isOutputAllowed } from '../../../model/machine/allowed-observations.ts';
 import {
   type ChartReaction,
   type ChartState,
   type ChartStates,
-  statesOf,
+  chartStatesOf,
 } from '../../../model/machine/chart-states.ts';
-import { handles } from '../../../model/machine/handlers.ts';
+import { hasHandlerForEvent } from '../../../model/machine/handlers.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
-import { type NewState, statesIn } from '../../../model/machine/redraw.ts';
+import { type ChartStateConfig, statesWithPathsIn } from '../../../model/machine/redraw.ts';
 import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
-import { placeOfKey } from '../../../model/machine/statechart.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { dottedPathOfStateKey } from '../../../model/machine/statechart.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { Output } from '../../../model/outputs.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import { anyOf } from '../system/state-view.ts';
@@ -55,10 +55,10 @@ export class ChartStepper {
     this.builtInEvents = MACHINE_BUILDERS[kind](REFERENCE.rules).alphabet;
     this.role = grown.get(role) ?? { ...role, alphabet: [...role.alphabet] };
     grown.set(role, this.role);
-    this.chart = statesOf(this.role);
+    this.chart = chartStatesOf(this.role);
     this.initial = this.chart.initial;
     this.numbers = new Map(this.role.alphabet.map((event, number) => [messageText(event), number]));
-    const states = [...statesIn(role.machine.config as NewState)];
+    const states = [...statesWithPathsIn(role.machine.config as ChartStateConfig)];
     this.paths = states.slice(1).map(([, path]) => path.join('.'));
     this.tags = states.flatMap(([{ tags = [] }]) => tags);
   }
@@ -68,7 +68,7 @@ export class ChartStepper {
   }
 
   handles(type: string): boolean {
-    return handles(this.role.machine, type);
+    return hasHandlerForEvent(this.role.machine, type);
   }
 
   numberOf(event: EventObject): number {
@@ -92,16 +92,16 @@ export class ChartStepper {
    * Returns a reaction's outputs without the observations that its event does not justify, so that an edited chart cannot just claim that something
    * has happened.
    */
-  attested(outputs: readonly Output[], event: EventObject, isOrder = false): readonly Output[] {
+  justifiedOutputs(outputs: readonly Output[], event: EventObject, isOrder = false): readonly Output[] {
     const cause = causeOf(event, this.builtInEvents, isOrder);
-    return outputs.filter((output) => isOutputAllowed(output, cause, OBSERVABLE[this.kind]));
+    return outputs.filter((output) => isOutputAllowed(output, cause, ALLOWED_OBSERVATIONS[this.kind]));
   }
 
   /**
    * Returns a function that describes what an event can still cause from a state on, if only the `possible` events come. The empty text means
    * nothing, and equal texts mean the same effects.
    */
-  futures(possible: readonly EventObject[]): (state: ChartState, event: EventObject) => string {
+  futureEffectsKey(possible: readonly EventObject[]): (state: ChartState, event: EventObject) => string {
     const numbers = [...new Set(possible.map((event) => this.numberOf(event)))];
     const closures = new Map<ChartState, readonly ChartState[]>();
     const effects = new Map<ChartReaction, number>();
@@ -133,12 +133,12 @@ export class ChartStepper {
   view({ key, snapshot, tags }: ChartState, isDown: boolean, others: readonly ChartStepper[] = []): StateView {
     const all = [this, ...others];
     const refuse = (what: string, name: string, known: readonly string[]): never => {
-      throw new TypeError(`a ${this.kind} has no ${what} "${name}": ${nearestText(name, known)}`);
+      throw new TypeError(`a ${this.kind} has no ${what} "${name}": ${nearestNameAdvice(name, known)}`);
     };
     const [allTags, paths] = [all.flatMap((each) => each.tags), all.flatMap((each) => each.paths)];
     const fields = all.flatMap((each) => Object.keys(each.initial.snapshot.context));
     return {
-      name: placeOfKey(key),
+      name: dottedPathOfStateKey(key),
       value: snapshot.value,
       isDown,
       context: new Proxy(snapshot.context, {
@@ -149,7 +149,7 @@ export class ChartStepper {
       }),
       hasTag: anyOf('hasTag', (tag: string) => (allTags.includes(tag) ? tags.has(tag) : refuse('tag', tag, allTags))),
       matches: anyOf('matches', (value: unknown) => {
-        const unknown = placeOfKey(JSON.stringify([value]))
+        const unknown = dottedPathOfStateKey(JSON.stringify([value]))
           .split(' and ')
           .find(
             (path) => !paths.some((each) => each === path || (typeof value !== 'string' && each.endsWith(`.${path}`))),

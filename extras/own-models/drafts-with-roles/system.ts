@@ -20,9 +20,9 @@ import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { keepInThread } from '../../../sims/run/systems/in-thread.ts';
 import type { SystemKind } from '../../../sims/run/systems/kind.ts';
-import { PlainSystem } from '../../../sims/run/systems/plain-system.ts';
+import { SystemWithDefaults } from '../../../sims/run/systems/plain-system.ts';
 import type { CampaignFault, System } from '../../../sims/system.ts';
-import { allowedText } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { allowOptionValue } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { compositeBounds, compositeSettingSchema } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { canComeUp, isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
@@ -88,7 +88,7 @@ type SimulatedAct = z.infer<typeof simulatedActSchema>;
 export function actUnder(act: Act, limits: Partial<CompositeBounds> = {}): SimulatedAct {
   if (Object.keys(limits).length === 0) return act;
   const bounds = { ...IN_RUNS, ...limits };
-  return { ...act, faults: { allow: allowedText(bounds), logAccess: bounds.logAccess } };
+  return { ...act, faults: { allow: allowOptionValue(bounds), logAccess: bounds.logAccess } };
 }
 
 const boundsOf = ({ faults }: SimulatedAct): Parsed<CompositeBounds> =>
@@ -109,7 +109,10 @@ export function scenariosFor(
   }));
 }
 
-export class GenericCompositeSystem extends PlainSystem<Act, GenericScenario> implements System<Act, GenericScenario> {
+export class GenericCompositeSystem
+  extends SystemWithDefaults<Act, GenericScenario>
+  implements System<Act, GenericScenario>
+{
   readonly draft: Draft;
   readonly name: string;
   readonly sent: Pick<Draft, 'name' | 'written'>;

@@ -15,12 +15,12 @@ import { engineRemarks } from '../../../properties/results/remarks/of-models.ts'
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import { sampledFailure } from '../../../sims/model-checker/counterexamples/sampled-failure.ts';
-import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { NO_CLOSURE } from '../../../sims/model-checker/verification-result.ts';
-import { sampling } from '../../../sims/run/campaign/sample.ts';
+import { type InterruptibleWork, withCountAsProgress } from '../../../sims/model-checker/slices.ts';
+import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
+import { CLOSURE_LEFT_OUT_REASON } from '../../../sims/model-checker/verification-result.ts';
+import { makingSampleRuns } from '../../../sims/run/campaign/sample.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { missingBound } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
+import { whyBoundsCannotExercise } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
 import type { SeenInRuns } from '../../../sims/systems/composite/model-checked/seeded-runs.ts';
 import { SMALL_SETTINGS_TEXT } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import type { VerificationOptions } from '../../../sims/systems/composite/model-checked/verification-options.ts';
@@ -28,7 +28,7 @@ import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../../../sims/s
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { beyondWithinWarning } from '../engine/beyond-within.ts';
 import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
-import type { Tries } from '../engine/vacuity.ts';
+import type { TrialRunner } from '../engine/vacuity.ts';
 import { NO_CLOCK } from './model.ts';
 import { type GenericCompositeSearch, hasOwnFaults, searching, smallLivenessSettings } from './searches.ts';
 import { actUnder, GenericCompositeSystem, scenariosFor } from './system.ts';
@@ -36,7 +36,7 @@ import { actUnder, GenericCompositeSystem, scenariosFor } from './system.ts';
 export interface GenericDraftOptions extends VerificationOptions {
   /** If true, each kind of fault gets its own search, since the generic engine has more states for the same schedules. */
   readonly oneKindAtATime: boolean;
-  readonly madeUpTries?: Tries;
+  readonly madeUpTries?: TrialRunner;
 }
 
 /** The number of seeded runs is divided by this, since a run of the generic engine costs as much as several specialised ones. */
@@ -71,7 +71,7 @@ export function verdictIn<Found extends Pick<ExploredProperty, 'verdict'>>(
   return found.toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))[0];
 }
 
-export const isSought = ({ open }: Draft, { id }: Pick<Property, 'id'>): boolean =>
+export const isSometimesProperty = ({ open }: Draft, { id }: Pick<Property, 'id'>): boolean =>
   open?.properties[id]?.kind === 'sometimes';
 
 /** `specialised` is what the specialised engines have found, if the draft adds only properties. */
@@ -80,8 +80,8 @@ export function* verifyingGenericDraft(
   act: Act,
   bounds: CompositeBounds,
   options: GenericDraftOptions,
-  specialised?: Verified,
-): Slices<Verified> {
+  specialised?: VerificationOutput,
+): InterruptibleWork<VerificationOutput> {
   const onlyOwn = draft.open !== undefined && draft.written?.isOpen !== true;
   const system = new GenericCompositeSystem(draft);
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
@@ -101,7 +101,7 @@ export function* verifyingGenericDraft(
       (livenessCase) => ({ ...livenessCase, mode: 'ends', onlyOwn }) as const,
     ),
   ];
-  const done = new Map<GenericCompositeSearch, Verified>();
+  const done = new Map<GenericCompositeSearch, VerificationOutput>();
   let interrupted = specialised?.interrupted === true;
   for (const search of searches) {
     const isAlreadyViolated = [...done].some(
@@ -125,7 +125,7 @@ export function* verifyingGenericDraft(
     seed: '1',
   };
   const runs = interrupted ? 0 : Math.ceil(options.runs / SHARE_OF_RUNS);
-  const inRuns = yield* counting('seeded runs', sampling(system, [{ plan, runs }]));
+  const inRuns = yield* withCountAsProgress('seeded runs', makingSampleRuns(system, [{ plan, runs }]));
   const properties = judged.map((property): ExploredProperty => {
     const mode = property.kind === 'safety' ? 'search' : 'ends';
     const all = searches.filter((search) => search.mode === mode);
@@ -134,7 +134,7 @@ export function* verifyingGenericDraft(
       const unfinished = { property: property.id, required: true, excuse, verdict: 'not judged' } as const;
       return done.get(search)?.result.properties.filter((each) => each.property === property.id) ?? [unfinished];
     });
-    return verdictOf(property, verdictIn(found, isSought(draft, property)), inRuns, { draft, act, bounds });
+    return verdictOf(property, verdictIn(found, isSometimesProperty(draft, property)), inRuns, { draft, act, bounds });
   });
   const all = [...done.values()];
   const isShown = (id: string) => properties.some(({ property, verdict }) => property === id && verdict === 'violated');
@@ -150,7 +150,7 @@ export function* verifyingGenericDraft(
   );
   const safety = [...done].flatMap(([{ mode }, { result }]) => (mode === 'search' ? [result] : []));
   const parts = [...(specialised === undefined ? [] : [specialised.result]), ...safety];
-  const [{ warnings: _, remarks: _remarks, ...first }] = parts as [Verified['result']];
+  const [{ warnings: _, remarks: _remarks, ...first }] = parts as [VerificationOutput['result']];
   const sum = (what: 'states' | 'edges' | 'changingEdges') => parts.reduce((total, each) => total + each[what], 0);
   const isOfFile = ({ name }: { readonly name: string }) =>
     Object.keys(draft.open?.roles ?? {}).some((role) => name.endsWith(` ${role}`)) ||
@@ -190,9 +190,9 @@ export function* verifyingGenericDraft(
 
 /** Merges the warnings. A violation beyond `within` counts if any search finds it. That a property could not fail counts only if all searches say so. */
 function caveatsOf(
-  specialised: Verified | undefined,
-  searches: readonly Verified[],
-): Pick<Verified['result'], 'warnings' | 'remarks' | 'beyondWithin'> {
+  specialised: VerificationOutput | undefined,
+  searches: readonly VerificationOutput[],
+): Pick<VerificationOutput['result'], 'warnings' | 'remarks' | 'beyondWithin'> {
   const [first] = searches;
   const isVacuityWarning = ({ id }: Remark): boolean => nameInId(id) === 'vacuous-property';
   const isInEverySearch = ({ id }: Remark): boolean =>
@@ -242,17 +242,17 @@ function verdictOf(
     return verdictWith(searched?.verdict ?? 'not judged', false, whyNotClaimed(property, draft));
   if (id === 'TB') return verdictWith('not judged', false, NO_CLOCK);
   const isSeen = exercised.includes(id);
-  if (isSought(draft, property) && isSeen && searched?.verdict !== 'held')
+  if (isSometimesProperty(draft, property) && isSeen && searched?.verdict !== 'held')
     return verdictWith('held', true, `in ${runs} seeded runs`);
   if (searched?.verdict === 'violated') return searched;
   if (violated.has(id)) return verdictWith('violated', true, `falls in ${runs} seeded runs`);
-  if (searched === undefined) return verdictWith('not judged', false, NO_CLOSURE);
+  if (searched === undefined) return verdictWith('not judged', false, CLOSURE_LEFT_OUT_REASON);
   const beyond = whyNotJudged('generic', draft, id);
   if (beyond !== undefined) return verdictWith('not judged', true, beyond);
   if (searched.verdict !== 'not exercised') return searched;
   if (isSeen) return verdictWith('held', true, `in ${runs} seeded runs`);
   const excuse = canComeUp(property, act)
-    ? missingBound(id, bounds, act, draft)
+    ? whyBoundsCannotExercise(id, bounds, act, draft)
     : 'cannot come up in so small a composite';
   return excuse === null ? searched : verdictWith('not exercised', false, excuse);
 }

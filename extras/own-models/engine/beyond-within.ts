@@ -18,11 +18,11 @@ type Beyond = NonNullable<VerificationResult['beyondWithin']>[number];
 function runTo(search: GenericSearch, claim: CachedClaim, state: number): readonly Beyond[] {
   const { space } = search;
   const walk = new Walk(space);
-  walk.follow(search, search.chain(state));
-  space.count = 0;
+  walk.follow(search, search.statesOnPathTo(state));
+  space.successorCount = 0;
   space.expand(walk.state);
   const violates = (_: GenericStep, successor: number): boolean => space.violatedOutside(successor).includes(claim);
-  const step = space.steps.slice(0, space.count).find(violates);
+  const step = space.steps.slice(0, space.successorCount).find(violates);
   /** Symmetry is not tested outside the bounds, so the real state may lack the violating step that its sorted form has. */
   if (step === undefined) return [];
   try {
@@ -36,7 +36,7 @@ function runTo(search: GenericSearch, claim: CachedClaim, state: number): readon
 
 /** Returns a shortest schedule for each property that is violated only outside `within`. */
 export const runsBeyondWithin = (search: GenericSearch): readonly Beyond[] =>
-  [...search.foundOutside].flatMap(([claim, state]) =>
+  [...search.violatedBeyondWithin].flatMap(([claim, state]) =>
     search.found.has(claim.propertyIndex) ? [] : runTo(search, claim, state),
   );
 

@@ -8,14 +8,14 @@
 import type { Model, PartyObservation } from '../../../model/system/model.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
 import { CachedCondition, Conditions, type PartyStates } from './conditions.ts';
-import type { Judging } from './judging.ts';
+import type { MonitorSetup } from './monitor-setup.ts';
 import { Monitors } from './monitors.ts';
 import { Narration } from './narration.ts';
 import { ModelTables } from './tables.ts';
 
 export class CompiledModel {
   readonly model: Model;
-  readonly judging: Judging;
+  readonly monitorSetup: MonitorSetup;
   readonly tables: ModelTables;
   readonly narration: Narration;
   /** The conditions and monitors that the simulator uses. A search makes its own, since it tests symmetry and needs every monitor state to stay valid. */
@@ -25,9 +25,9 @@ export class CompiledModel {
   readonly properties: readonly Property[];
   private readonly endings: readonly { readonly when: CachedCondition; readonly said: PartyObservation }[];
 
-  constructor(model: Model, judging: Judging) {
+  constructor(model: Model, judging: MonitorSetup) {
     this.model = model;
-    this.judging = judging;
+    this.monitorSetup = judging;
     this.tables = new ModelTables(model);
     this.narration = new Narration(this.tables, judging.children);
     this.conditions = new Conditions(this.tables, judging.properties.length);
@@ -41,8 +41,8 @@ export class CompiledModel {
   }
 
   /** Returns the trace line that tells the monitors that a run has ended in these party states, or undefined if they need none. */
-  ending(partyStates: PartyStates): number | undefined {
-    const said = this.endings.find(({ when }) => when.holds(partyStates))?.said ?? this.judging.ending;
+  endOfRunLine(partyStates: PartyStates): number | undefined {
+    const said = this.endings.find(({ when }) => when.holds(partyStates))?.said ?? this.monitorSetup.ending;
     return said && this.tables.lineNumberOf(said);
   }
 

@@ -4,11 +4,11 @@
  * is computed again, to detect a dependence on the clock, on chance, on object identity, or on the order of Sets and keys.
  *
  * A party's view offers `reordered`, which gives its context in other orders of Sets and keys, and `started`, which gives the view after a start that
- * is still to come. `watchingAmbient` reports whether a function has read the clock or chance, and `ambientProblem` runs it again with other
+ * is still to come. `watchingClockAndRandom` reports whether a function has read the clock or chance, and `clockOrRandomProblem` runs it again with other
  * readings.
  */
-import { ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { clockOrRandomProblem, watchingClockAndRandom } from '../../../model/machine/ambient.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import {
   type GlobalStateView,
   OrderMatters,
@@ -18,7 +18,7 @@ import {
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
-import { BY_IDENTITY } from '../system/object-identity.ts';
+import { IDENTITY_COMPARISON_TEXT } from '../system/object-identity.ts';
 import type { ModelTables } from './tables.ts';
 
 /** A condition empties its cache when it holds this many answers. */
@@ -82,7 +82,7 @@ export class CachedCondition {
         if (typeof role === 'symbol') return undefined;
         const parties = roles.get(role);
         if (parties === undefined)
-          throw new TypeError(`there is no role "${role}": ${nearestText(role, roles.keys())}`);
+          throw new TypeError(`there is no role "${role}": ${nearestNameAdvice(role, roles.keys())}`);
         return this.viewsOf(parties);
       },
     });
@@ -107,8 +107,8 @@ export class CachedCondition {
   }
 
   private computeAndTestPurity(partyStates: PartyStates): boolean {
-    const { value: answer, read } = watchingAmbient(() => this.compute(partyStates));
-    const problem = ambientProblem(
+    const { value: answer, read } = watchingClockAndRandom(() => this.compute(partyStates));
+    const problem = clockOrRandomProblem(
       read,
       () => this.compute(partyStates) === answer,
       this.cachedCount >= THOROUGH_TESTS,
@@ -135,7 +135,7 @@ export class CachedCondition {
     if (standIns.length === 0 || this.computeWith(standIns, partyStates) === answer) return;
     /** The originals also keep their insertion order, so a dependence on order has to be ruled out before identity is blamed. */
     if (views.some(({ reordered }) => reordered !== undefined)) throw new OrderMatters(this.name);
-    throw new SystemRefused(`${this.name}: ${BY_IDENTITY}`);
+    throw new SystemRefused(`${this.name}: ${IDENTITY_COMPARISON_TEXT}`);
   }
 
   private computeWith(standIns: readonly PartyView[], partyStates: PartyStates): boolean {

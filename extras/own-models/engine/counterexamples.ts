@@ -40,13 +40,13 @@ export function obligationOf(space: Space, propertyIndex: number): Obligation {
     };
   return {
     arises: () => true,
-    isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, propertyIndex),
+    isMet: (state) => !hasProperty(space.verdictIfRunEnds(state)?.sets.violated ?? 0n, propertyIndex),
   };
 }
 
 /** Takes the walk along the search's path to a violation of safety, and returns the same walk. */
 export function walkToViolation(walk: Walk, search: GenericSearch, { state, step }: ViolationInSearch): Walk {
-  const real = walk.follow(search, search.chain(state));
+  const real = walk.follow(search, search.statesOnPathTo(state));
   if (step !== undefined) walk.take(real(step));
   return walk;
 }
@@ -55,7 +55,7 @@ export function walkToViolation(walk: Walk, search: GenericSearch, { state, step
 export function walkAlongLasso(walk: Walk, search: GenericSearch, { stem, cycle }: Lasso, propertyIndex: number): Walk {
   const claim = search.space.conditions.claims.find((each) => each.propertyIndex === propertyIndex);
   walk.follow(search, stem);
-  walk.loseAllBut(cycle);
+  walk.reportUndeliveredAsLost(cycle);
   if (cycle.length > 0) walk.note('The following steps repeat FOR EVER');
   for (const step of cycle) walk.take(step);
   if (claim === undefined) walk.end();
@@ -109,7 +109,7 @@ export function counterexampleOf(system: GenericSystem, walk: Walk, property: Pr
         ...(capacity !== compiled.model.network.capacity && { capacity }),
         ...system.stored,
       },
-      schedule: walk.taken().slice(0, steps),
+      schedule: walk.savedSteps().slice(0, steps),
     },
   };
 }
@@ -128,9 +128,11 @@ export function lassoAfter(
 
 /** Returns the violated properties that count against the system, in the order in which the walk has violated them. */
 export const violatedBy = (system: GenericSystem, { violations }: Walk): readonly Property[] =>
-  violations.flatMap(({ property }) => system.properties.filter((each) => each.id === property && system.counts(each)));
+  violations.flatMap(({ property }) =>
+    system.properties.filter((each) => each.id === property && system.countsViolationOf(each)),
+  );
 
 /** Says whether an entry of `search.found` for this property is a violation that counts. For a `sometimes`, the entry is its goal instead. */
 export const countsAsViolation = (system: GenericSystem, { conditions }: Space, propertyIndex: number): boolean =>
-  system.counts(system.properties[propertyIndex] as Property) &&
+  system.countsViolationOf(system.properties[propertyIndex] as Property) &&
   !conditions.claims.some((claim) => claim.propertyIndex === propertyIndex && claim.kind === 'sometimes');

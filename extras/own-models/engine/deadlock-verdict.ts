@@ -3,7 +3,7 @@
  * schedule to the nearest one, and makes a verdict of it under `--deadlock` (`isRequired`), or else a warning. A role's `ends` are the states in
  * which it may rest.
  *
- * `unlessDropped` runs a long pass, and gives no result if an interruption has made it abandon that pass. `ends.isKnown` is false for a role that
+ * `runAbandoningIfInterrupted` runs a long pass, and gives no result if an interruption has made it abandon that pass. `ends.isKnown` is false for a role that
  * lists no ends, and whose machine never changes its state.
  */
 
@@ -11,9 +11,9 @@ import { eventText } from '../../../model/system/data.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Deadlock } from '../../../properties/results/result.ts';
 import { scheduleOf } from '../../../properties/sentences.ts';
-import { unlessDropped } from '../../../sims/model-checker/pace.ts';
-import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
-import { boundedBecause } from '../../../sims/model-checker/verification-result.ts';
+import { runAbandoningIfInterrupted } from '../../../sims/model-checker/pace.ts';
+import { type InterruptibleWork, withReportsConverted } from '../../../sims/model-checker/slices.ts';
+import { whySearchStoppedEarly } from '../../../sims/model-checker/verification-result.ts';
 import { counterexampleOf } from './counterexamples.ts';
 import { deadlocksIn, EndStates } from './deadlocks.ts';
 import type { PropertyVerdictOfSearch } from './liveness-verdicts.ts';
@@ -32,8 +32,8 @@ export interface DeadlockCheck {
 
 /** Takes the walk to the deadlock with this state number, and adds a last line that says who waits. */
 export function walkToDeadlock(walk: Walk, search: GenericSearch, state: number): Walk {
-  walk.follow(search, search.chain(state));
-  walk.loseAllBut([]);
+  walk.follow(search, search.statesOnPathTo(state));
+  walk.reportUndeliveredAsLost([]);
   const { space } = walk;
   const { tables } = space.compiled;
   const ends = new EndStates(space);
@@ -49,11 +49,15 @@ export function walkToDeadlock(walk: Walk, search: GenericSearch, state: number)
   return walk;
 }
 
-function* checkingStatesOf(search: GenericSearch, limits: Limits): Slices<DeadlockCheck> {
+function* checkingStatesOf(search: GenericSearch, limits: Limits): InterruptibleWork<DeadlockCheck> {
   const states = search.visited.size;
   const progress = { phase: 'deadlocks', states, waiting: 0, depth: 0, bytes: 0 };
-  const { result, isInterrupted } = yield* unlessDropped(deadlocksIn(search), progress, search.ended === 'interrupted');
-  const incomplete = boundedBecause({ ended: isInterrupted ? 'interrupted' : search.ended, states }, limits);
+  const { result, isInterrupted } = yield* runAbandoningIfInterrupted(
+    deadlocksIn(search),
+    progress,
+    search.ended === 'interrupted',
+  );
+  const incomplete = whySearchStoppedEarly({ ended: isInterrupted ? 'interrupted' : search.ended, states }, limits);
   if (result === undefined) return { incomplete, isInterrupted };
   const walk = walkToDeadlock(new Walk(search.space), search, result.nearest);
   const trace = walk.traceTo(walk.trace.length - 1);
@@ -68,14 +72,18 @@ function* checkingStatesOf(search: GenericSearch, limits: Limits): Slices<Deadlo
  * ever, so it misses a deadlock from which only a duplicate leads out. A verdict therefore needs a second, exact search there. A warning does without
  * one.
  */
-export function* checkingDeadlocks(search: GenericSearch, isRequired: boolean, limits: Limits): Slices<DeadlockCheck> {
+export function* checkingDeadlocks(
+  search: GenericSearch,
+  isRequired: boolean,
+  limits: Limits,
+): InterruptibleWork<DeadlockCheck> {
   const { compiled, isExact, capacity, symmetry } = search.space;
   const { order, repeats, loses } = compiled.model.network;
   const first = yield* checkingStatesOf(search, limits);
   const keepsMessages = order === 'none' && repeats && !loses && !isExact;
   if (!isRequired || !keepsMessages || first.found !== undefined || first.incomplete !== null) return first;
   const exact = new Space(compiled, { isExact: true, symmetry: symmetry !== undefined, capacity });
-  const second = yield* reporting(new GenericSearch(exact, limits).run(), (progress) => ({
+  const second = yield* withReportsConverted(new GenericSearch(exact, limits).run(), (progress) => ({
     ...progress,
     phase: 'deadlocks',
   }));

@@ -8,9 +8,9 @@
 
 import type { RestingStatus } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { Pace, type Pausing } from '../../../sims/model-checker/pace.ts';
+import { type PausableWork, PauseCounter } from '../../../sims/model-checker/pace.ts';
 import { CachedCondition, type PartyStates } from './conditions.ts';
-import { KEEPS } from './inboxes.ts';
+import { KEEPS_INBOX } from './inboxes.ts';
 import type { Move } from './moves.ts';
 import { STOPPED, UP } from './nodes.ts';
 import type { GenericSearch } from './search.ts';
@@ -32,7 +32,7 @@ const [MOVES_ON, STAYS, DEPENDS] = [0, 1, 2];
 
 /** Among the possible moves, only a timer that is not due yet has no computed outcome. That timer eventually fires, so it counts as a change. */
 const changesItsParty = ({ outcome, change }: Move, node: number): boolean =>
-  outcome === undefined || (outcome !== null && (outcome.node !== node || change !== KEEPS));
+  outcome === undefined || (outcome !== null && (outcome.node !== node || change !== KEEPS_INBOX));
 
 export class EndStates {
   private readonly space: Space;
@@ -70,7 +70,7 @@ export class EndStates {
 
   /** Returns a party's moves that must eventually happen. Faults need not, and neither need a delivery if messages can be lost without a step. */
   private movesOf(party: number, state: Int32Array): readonly Move[] {
-    const { moves, impliesLoss } = this.space;
+    const { moves, losesWithoutStep: impliesLoss } = this.space;
     const listing = moves.list(party, state[party] as number, state[this.partyStates.length + party] as number);
     const mayNeverHappen = ({ step }: Move): boolean => step.isFault || (impliesLoss && step.kind === 'deliver');
     return listing.moves.slice(0, listing.count).filter((move) => !mayNeverHappen(move));
@@ -120,7 +120,7 @@ export class EndStates {
     if (when !== undefined && !when.holds(this.space.partyStatesOf(state, 0, this.partyStates))) return false;
     if (changesItsParty(move, state[step.party] as number)) return true;
     const isDelivery = step.kind === 'deliver';
-    const ops = outcome?.ops.filter((op) => !this.space.compiled.tables.tellsObserver(op)) ?? [];
+    const ops = outcome?.ops.filter((op) => !this.space.compiled.tables.isCallToObserver(op)) ?? [];
     return ops.some(({ kind, what }) => kind !== SEND || this.isNewToReceiver(what, state, isDelivery));
   }
 
@@ -150,10 +150,10 @@ export class EndStates {
 }
 
 /** Returns undefined if there is no deadlock among the states that the search has expanded. */
-export function* deadlocksIn({ space, visited, expanded }: GenericSearch): Pausing<Deadlocks | undefined> {
+export function* deadlocksIn({ space, visited, expanded }: GenericSearch): PausableWork<Deadlocks | undefined> {
   const { tables } = space.compiled;
   const ends = new EndStates(space);
-  const pace = new Pace();
+  const pace = new PauseCounter();
   const state = new Int32Array(space.width);
   const waiting = new Set<string>();
   let nearest: number | undefined;

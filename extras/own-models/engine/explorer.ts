@@ -8,10 +8,10 @@
 
 import type { Observation } from '../../../model/observation.ts';
 import { eventText } from '../../../model/system/data.ts';
-import { eventWords } from '../../../properties/event-words.ts';
+import { phraseOfObservation } from '../../../properties/event-words.ts';
 import type { Property } from '../../../properties/property.ts';
 import { propertySet } from '../../../properties/property-set.ts';
-import type { ExploredPlace, NextStep, Underway } from '../../../properties/results/exploration.ts';
+import type { ExploredPlace, NextStep, PendingInputsOfParty } from '../../../properties/results/exploration.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import {
@@ -25,10 +25,10 @@ import {
 } from './counterexamples.ts';
 import type { Lasso } from './liveness.ts';
 import { GenericSearch, type GenericSearchOptions } from './search.ts';
-import { optionsOf, Space } from './space.ts';
+import { Space, spaceOptionsOfSaved } from './space.ts';
 import type { GenericStep } from './steps.ts';
 import type { GenericSystem } from './system.ts';
-import { type PossibleStep, possibleAt, Walk } from './walk.ts';
+import { type PossibleStep, possibleStepsAt, Walk } from './walk.ts';
 
 /** The most states that are searched, without faults, to learn whether a liveness property stays due for ever from a position. */
 const MAX_FAULT_FREE_STATES = 2_000;
@@ -53,7 +53,7 @@ export class GenericExplorer {
 
   constructor(system: GenericSystem, setting: SavedPath['setting'] = { isExact: true }) {
     this.system = system;
-    this.space = new Space(system.compiled, optionsOf(setting));
+    this.space = new Space(system.compiled, spaceOptionsOfSaved(setting));
   }
 
   /** Describes a position. Returns undefined if one of the steps is not possible. */
@@ -73,7 +73,7 @@ export class GenericExplorer {
       ),
       violated: violated.map(({ id }) => id),
       goodEnd: violated.length > 0 ? 'lost' : 'unknown',
-      next: possibleAt(this.space, state).map((each) => this.nextStep(state, each, violated)),
+      next: possibleStepsAt(this.space, state).map((each) => this.nextStep(state, each, violated)),
       underway: this.underwayAt(state),
     };
   }
@@ -113,7 +113,7 @@ export class GenericExplorer {
   numbersOf({ steps }: Walk): readonly number[] {
     let { state } = this.space.start();
     return steps.map(({ step }) => {
-      const possible = possibleAt(this.space, state);
+      const possible = possibleStepsAt(this.space, state);
       const number = possible.findIndex((each) => each.step === step);
       state = (possible[number] as PossibleStep).next;
       return number;
@@ -135,7 +135,7 @@ export class GenericExplorer {
       sent: () => {},
     };
     try {
-      space.count = 0;
+      space.successorCount = 0;
       space.expand(state, step);
     } finally {
       space.listener = undefined;
@@ -146,7 +146,7 @@ export class GenericExplorer {
   private walkAlong(taken: readonly number[]): Walk | undefined {
     const walk = new Walk(this.space);
     for (const number of taken) {
-      const possible = possibleAt(this.space, walk.state)[number];
+      const possible = possibleStepsAt(this.space, walk.state)[number];
       if (possible === undefined) return undefined;
       walk.take(possible.step);
     }
@@ -170,7 +170,7 @@ export class GenericExplorer {
 
   private lassoOf(walk: Walk, search: GenericSearch, propertyIndex: number): Lasso | undefined {
     const property = this.system.properties[propertyIndex] as Property;
-    return property.kind === 'liveness' && this.system.counts(property)
+    return property.kind === 'liveness' && this.system.countsViolationOf(property)
       ? lassoAfter(walk, search, propertyIndex)
       : undefined;
   }
@@ -194,7 +194,7 @@ export class GenericExplorer {
     const party = step.party < 0 ? undefined : space.compiled.tables.idOf(step.party);
     /** The line about the network's fault says no more than the step's name, so it is left out. */
     const firstShown = step.kind === 'lose' ? lines.length : Number(step.kind === 'repeat');
-    const does = lines.slice(firstShown).map(eventWords).join('; ') || step.name;
+    const does = lines.slice(firstShown).map(phraseOfObservation).join('; ') || step.name;
     const [lead = step.name, ...follows] = phrases.slice(firstShown).flat();
     const copy = step.kind === 'repeat' ? ' (a copy stays on its way)' : '';
     return {
@@ -206,12 +206,14 @@ export class GenericExplorer {
       isDelivery: step.kind === 'deliver',
       accessesLog: lines.some(({ type }) => type === 'log.invoked' || type === 'log.answered'),
       isMishap: step.isFault,
-      violates: violates.filter((each) => this.system.counts(each) && !violated.includes(each)).map(({ id }) => id),
+      violates: violates
+        .filter((each) => this.system.countsViolationOf(each) && !violated.includes(each))
+        .map(({ id }) => id),
       goodEnd: 'unknown',
     };
   }
 
-  private underwayAt(state: Int32Array): readonly Underway[] {
+  private underwayAt(state: Int32Array): readonly PendingInputsOfParty[] {
     const { nodes, compiled } = this.space;
     const { tables } = compiled;
     return tables.parties.flatMap(({ id }, party) => {

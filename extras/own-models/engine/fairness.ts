@@ -9,7 +9,7 @@
  * If a lost message just never arrives (`losesWithoutStep`), only the messages that the cycle itself sends arrive in it, and must be delivered.
  * A step is *owed* if fairness demands it. A step with `ends` settles a promise that a machine has invoked.
  */
-import type { Pausing } from '../../../sims/model-checker/pace.ts';
+import type { PausableWork } from '../../../sims/model-checker/pace.ts';
 import { type EdgeTest, Graph } from './graph.ts';
 import type { GenericStep } from './steps.ts';
 
@@ -39,10 +39,10 @@ export class FairGraph extends Graph {
    * Returns the fair parts of a strongly connected component. A step that is possible in every state of the component, and taken in none, rules out
    * all its cycles. If that step delivers a message that may be lost, it rules out only the cycles that send the message.
    */
-  *fairParts(component: Int32Array): Pausing<readonly FairPart[]> {
+  *fairParts(component: Int32Array): PausableWork<readonly FairPart[]> {
     const { pace } = this;
     const { space } = this.search;
-    const region = this.enclose(component);
+    const region = this.newRegionOf(component);
     const stays: EdgeTest = (edge) => this.regionOf(this.target(edge)) === region && this.mayTake(edge);
     const neglected = yield* this.neglectedIn(component, stays);
     if (!neglected.every(this.isLossy)) return [];
@@ -53,17 +53,17 @@ export class FairGraph extends Graph {
       const rest = yield* pace.filter(component, (state) => !this.isPossible(state, duty));
       if (rest.length < component.length) return yield* this.fairPartsAmong(rest);
     }
-    if (!space.impliesLoss) return [{ region, stays, isOwed: (step) => !step.isFault }];
+    if (!space.losesWithoutStep) return [{ region, stays, isOwed: (step) => !step.isFault }];
     const { isOwed, hasRuledOut } = yield* this.ruleOutByMessages(component, stays, neglected);
     return hasRuledOut ? yield* this.fairPartsAmong(component) : [{ region, stays, isOwed }];
   }
 
   /** Builds a fair cycle from `entry` back to it. Each owed step that is possible at the entry is taken on the way, or becomes impossible. */
-  *fairCycle(entry: number, { stays, isOwed }: FairPart): Pausing<readonly GenericStep[]> {
+  *fairCycle(entry: number, { stays, isOwed }: FairPart): PausableWork<readonly GenericStep[]> {
     const cycle: number[] = [];
     const stateAfter = (steps: number): number => (steps === 0 ? entry : this.target(cycle[steps - 1] as number));
     const here = (): number => stateAfter(cycle.length);
-    const goTo = (isGoal: (state: number) => boolean): Pausing<void> => this.extend(cycle, here(), stays, isGoal);
+    const goTo = (isGoal: (state: number) => boolean): PausableWork<void> => this.extend(cycle, here(), stays, isGoal);
     const pending = new Set([...this.edges(entry).map((edge) => this.step(edge)), ...this.timers(entry)]);
     for (const step of pending) {
       if (!isOwed(step) || step.kind === 'late') continue;
@@ -84,16 +84,22 @@ export class FairGraph extends Graph {
   private readonly mayTake: EdgeTest = (edge) =>
     this.isFaultFree(edge) && (((this.ruledOut[edge >>> 3] as number) >> (edge & 7)) & 1) === 0;
 
-  private readonly isLossy = (step: GenericStep): boolean => this.search.space.impliesLoss && step.kind === 'deliver';
+  private readonly isLossy = (step: GenericStep): boolean =>
+    this.search.space.losesWithoutStep && step.kind === 'deliver';
 
   /** Appends the edges of a shortest path to a goal, if there is one. */
-  private *extend(path: number[], from: number, mayTake: EdgeTest, isGoal: (state: number) => boolean): Pausing<void> {
+  private *extend(
+    path: number[],
+    from: number,
+    mayTake: EdgeTest,
+    isGoal: (state: number) => boolean,
+  ): PausableWork<void> {
     const reached = yield* this.reached(Int32Array.of(from), mayTake);
     const goal = yield* this.pace.find(reached.states, isGoal);
     for (const edge of reached.pathTo(goal ?? from).edges) path.push(edge);
   }
 
-  private *fairPartsAmong(states: Int32Array): Pausing<readonly FairPart[]> {
+  private *fairPartsAmong(states: Int32Array): PausableWork<readonly FairPart[]> {
     const parts: FairPart[] = [];
     for (const component of yield* this.components(states, this.mayTake)) {
       for (const part of yield* this.fairParts(component)) parts.push(part);
@@ -107,7 +113,7 @@ export class FairGraph extends Graph {
   }
 
   /** Returns the plain steps that are possible in all these states, and always lead out of them. */
-  private *neglectedIn(states: Int32Array, stays: EdgeTest): Pausing<readonly GenericStep[]> {
+  private *neglectedIn(states: Int32Array, stays: EdgeTest): PausableWork<readonly GenericStep[]> {
     const leavingFrom = (state: number): GenericStep[] =>
       this.edges(state)
         .filter((edge) => !stays(edge))
@@ -126,7 +132,7 @@ export class FairGraph extends Graph {
     states: Int32Array,
     stays: EdgeTest,
     neglected: readonly GenericStep[],
-  ): Pausing<Pick<FairPart, 'isOwed'> & { readonly hasRuledOut: boolean }> {
+  ): PausableWork<Pick<FairPart, 'isOwed'> & { readonly hasRuledOut: boolean }> {
     const { space, visited } = this.search;
     const sentHere = new Set<number>();
     let hasRuledOut = false;
@@ -151,11 +157,11 @@ export class FairGraph extends Graph {
   /** Says whether something is due at once in this state, so that no time can pass. */
   private isInstant(state: number): boolean {
     const { space, visited } = this.search;
-    return space.clocks?.isInstant(visited.state(state)[space.zone] as number) === true;
+    return space.clocks?.isDueAtOnce(visited.state(state)[space.zoneIndex] as number) === true;
   }
 
   /** Returns the timers that run in all these states, and the ends of promises that are possible in some. */
-  private *timersAndPromisesIn(states: Int32Array): Pausing<ReadonlySet<GenericStep>> {
+  private *timersAndPromisesIn(states: Int32Array): PausableWork<ReadonlySet<GenericStep>> {
     let timers = this.timers(states[0] as number);
     for (let index = 1; index < states.length && timers.length > 0; index++) {
       const running = this.timers(states[index] as number);
@@ -179,7 +185,7 @@ export class FairGraph extends Graph {
     const renews = (step: GenericStep): boolean =>
       space
         .effectsOf(visited.state(state), step)
-        .rows.some(({ party, restarts, abandons }) =>
+        .rows.some(({ party, restartedTimers: restarts, abandonedPromises: abandons }) =>
           owed.ends === undefined
             ? restarts.includes(owed.what)
             : step.kind !== 'timer' && party === owed.party && abandons.includes(owed.ends),

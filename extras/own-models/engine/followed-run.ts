@@ -1,17 +1,17 @@
 /**
  * Converts the trace of a simulated run into a `Walk` through the model checker's state space, so that a user can explore on from that run. For each
- * line of the trace, it takes the possible step whose preview has the same wording (`sentence`). The parties then do the same things in the same
+ * line of the trace, it takes the possible step whose preview has the same wording (`sentenceOfObservation`). The parties then do the same things in the same
  * order.
  *
  * A line of the type `stepped` is the engine's narration of a step. A `lose` step loses a message, and a `repeat` step delivers a duplicate.
  */
 
 import type { Observation } from '../../../model/observation.ts';
-import { sentence } from '../../../properties/sentences.ts';
+import { sentenceOfObservation } from '../../../properties/sentences.ts';
 import type { GenericExplorer } from './explorer.ts';
-import { unstamped } from './narration.ts';
+import { withoutTimeInText } from './narration.ts';
 import type { GenericStep } from './steps.ts';
-import { possibleAt, Walk } from './walk.ts';
+import { possibleStepsAt, Walk } from './walk.ts';
 
 /** Recognizes a line about a lost or repeated message. A run writes it at the send, whereas a walk has that fault when the message is next on its link. */
 const isOfNetwork = (line: Observation): boolean =>
@@ -27,13 +27,17 @@ export function followedRun(
   const walk = new Walk(explorer.space);
   /** The losses and repeats that the run has reported, and that the walk has yet to make. */
   const unmadeFaults: string[] = [];
-  const isDue = (line: Observation | undefined): boolean => line !== undefined && unmadeFaults.includes(sentence(line));
-  const settle = (line: Observation | undefined): void => void (line && unmadeFaults.splice(unmadeFaults.indexOf(sentence(line)), 1));
+  const isDue = (line: Observation | undefined): boolean =>
+    line !== undefined && unmadeFaults.includes(sentenceOfObservation(line));
+  const settle = (line: Observation | undefined): void =>
+    void (line && unmadeFaults.splice(unmadeFaults.indexOf(sentenceOfObservation(line)), 1));
   const choices = () =>
-    possibleAt(explorer.space, walk.state).map(({ step }) => ({ step, ...explorer.preview(walk.state, step) }));
+    possibleStepsAt(explorer.space, walk.state).map(({ step }) => ({ step, ...explorer.preview(walk.state, step) }));
   const loseAll = (): void => {
     const lost =
-      unmadeFaults.length === 0 ? undefined : choices().find(({ step, lines }) => step.kind === 'lose' && isDue(lines[0]));
+      unmadeFaults.length === 0
+        ? undefined
+        : choices().find(({ step, lines }) => step.kind === 'lose' && isDue(lines[0]));
     if (lost === undefined) return;
     walk.take(lost.step);
     settle(lost.lines[0]);
@@ -41,17 +45,17 @@ export function followedRun(
   };
   /** The number of coming lines of the trace that the walk has already produced, and that are therefore skipped. */
   let shown = walk.trace.filter((line) => !isViolation(line)).length;
-  for (const line of trace.map(unstamped)) {
+  for (const line of trace.map(withoutTimeInText)) {
     if (isViolation(line)) {
       /** In a walk, a deadline is missed by a step of its own. */
       const late = choices().find(({ step, lines }) => step.kind === 'late' && lines[0]?.violates === line.violates);
       if (late !== undefined) walk.take(late.step);
-    } else if (isOfNetwork(line)) unmadeFaults.push(sentence(line));
+    } else if (isOfNetwork(line)) unmadeFaults.push(sentenceOfObservation(line));
     else if (shown > 0) shown--;
     else {
       const fitting = choices().filter(({ step, lines }) => {
         const own = lines[Number(step.kind === 'repeat')];
-        return own !== undefined && sentence(own) === sentence(line);
+        return own !== undefined && sentenceOfObservation(own) === sentenceOfObservation(line);
       });
       const copy = fitting.find(({ step, lines }) => step.kind === 'repeat' && isDue(lines[0]));
       const first = fitting.find(({ step }) => step.kind !== 'repeat');
@@ -77,5 +81,5 @@ export function followedRun(
 
 function repeatText({ space: { compiled } }: GenericExplorer, { what }: GenericStep): string {
   const { narration } = compiled;
-  return sentence(narration.observation(narration.networkFault(what, 'repeated'), 0, 0, -1));
+  return sentenceOfObservation(narration.observation(narration.networkFault(what, 'repeated'), 0, 0, -1));
 }

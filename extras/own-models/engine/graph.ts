@@ -9,7 +9,7 @@ import {
   type Digraph,
   NO_NODE,
 } from '../../../sims/model-checker/liveness/components.ts';
-import { Pace, type Pausing } from '../../../sims/model-checker/pace.ts';
+import { type PausableWork, PauseCounter } from '../../../sims/model-checker/pace.ts';
 import type { GenericSearch } from './search.ts';
 import type { GenericStep } from './steps.ts';
 
@@ -28,7 +28,7 @@ const [NOT_REACHED, AS_FIRST, BY_EDGE] = [0, 1, 2];
 
 export class Graph {
   readonly search: GenericSearch;
-  readonly pace = new Pace();
+  readonly pace = new PauseCounter();
   /** For each state, the last region that `newRegionOf` has put it into, or 0. A region is a set of states with a fast test of membership. */
   private readonly regions: Int32Array;
   private regionCount = 0;
@@ -47,7 +47,7 @@ export class Graph {
   }
 
   step(edge: number): GenericStep {
-    return this.search.space.moves.steps.at(this.search.labels[edge] as number);
+    return this.search.space.moves.steps.at(this.search.stepOfEdge[edge] as number);
   }
 
   edges(state: number): number[] {
@@ -67,7 +67,7 @@ export class Graph {
   readonly isFaultFree: EdgeTest = (edge) => !this.step(edge).isFault;
 
   /** Puts these states into a new region, and returns its number. A state is in one region at most. */
-  enclose(states: Int32Array): number {
+  newRegionOf(states: Int32Array): number {
     this.regionCount++;
     for (const state of states) this.regions[state] = this.regionCount;
     return this.regionCount;
@@ -79,7 +79,7 @@ export class Graph {
   }
 
   /** Returns the strongly connected components among these states, over the edges that `mayTake` accepts. */
-  *components(states: Int32Array, mayTake: EdgeTest): Pausing<Components> {
+  *components(states: Int32Array, mayTake: EdgeTest): PausableWork<Components> {
     const { places } = this;
     const { firstEdge, targets } = this.search;
     for (let place = 0; place < states.length; place++) places[states[place] as number] = place + 1;
@@ -107,7 +107,7 @@ export class Graph {
   }
 
   /** Searches breadth first from the given states. `mayTake` must refuse the edges that are cut. */
-  *reached(from: Int32Array, mayTake: EdgeTest): Pausing<Reached> {
+  *reached(from: Int32Array, mayTake: EdgeTest): PausableWork<Reached> {
     const { firstEdge, targets, visited } = this.search;
     const arrivals = new Uint32Array(visited.size);
     const queue = new Int32Array(visited.size);
@@ -147,8 +147,8 @@ export class Graph {
   }
 
   /** Says whether only faults and cut steps leave this component. It puts the component into a new region. */
-  *isDeadEnd(component: Int32Array): Pausing<boolean> {
-    const region = this.enclose(component);
+  *isDeadEnd(component: Int32Array): PausableWork<boolean> {
+    const region = this.newRegionOf(component);
     const leaves: EdgeTest = (edge) =>
       this.target(edge) >= 0 && this.regionOf(this.target(edge)) !== region && this.isFaultFree(edge);
     if (this.pace.isPauseDue()) yield;

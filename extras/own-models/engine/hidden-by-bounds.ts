@@ -8,22 +8,22 @@
  * pause is due.
  */
 import { SystemRefused } from '../../../model/system/model.ts';
-import type { Pausing } from '../../../sims/model-checker/pace.ts';
+import type { PausableWork } from '../../../sims/model-checker/pace.ts';
 import { Graph } from './graph.ts';
 import type { Obligation } from './liveness.ts';
 import type { GenericSearch } from './search.ts';
 import type { Space } from './space.ts';
 import type { GenericStep } from './steps.ts';
 import type { Clocks } from './time/clocks.ts';
-import { possibleAt } from './walk.ts';
+import { possibleStepsAt } from './walk.ts';
 
 /** The most states that are explored beyond the bounds: from one dead end, and in total. */
 const BEYOND = { each: 5_000, all: 100_000 };
 
 /** Returns why time cannot pass somewhere, or undefined. Time can stand still only in a component that nothing but a fault leaves. */
-export function* standstillIn(search: GenericSearch): Pausing<string | undefined> {
+export function* whyTimeCannotPassIn(search: GenericSearch): PausableWork<string | undefined> {
   const graph = new Graph(search);
-  const { space, labels, edges, expanded } = search;
+  const { space, stepOfEdge: labels, edges, expanded } = search;
   const everPossible = new Set<number>();
   yield* graph.pace.each(labels.subarray(0, edges), (label) => everPossible.add(label));
   const allStates = new Int32Array(expanded).map((_, state) => state);
@@ -47,7 +47,7 @@ interface DeadEnd {
   readonly cut: ReadonlySet<GenericStep>;
 }
 
-function* deadEndOf(graph: Graph, states: Int32Array): Pausing<DeadEnd> {
+function* deadEndOf(graph: Graph, states: Int32Array): PausableWork<DeadEnd> {
   const [taken, cut] = [new Set<GenericStep>(), new Set<GenericStep>()];
   let firstStep: GenericStep | undefined;
   yield* graph.pace.each(states, (state) => {
@@ -64,7 +64,7 @@ function* starvedTimerIn(
   graph: Graph,
   deadEnd: DeadEnd,
   everPossible: ReadonlySet<number>,
-): Pausing<string | undefined> {
+): PausableWork<string | undefined> {
   const { states, firstStep, taken, cut } = deadEnd;
   const mayTimerFire = [...taken, ...cut].some(({ kind }) => kind === 'timer');
   if (mayTimerFire || (yield* graph.pace.some(states, (state) => graph.timers(state).length === 0))) return undefined;
@@ -78,7 +78,7 @@ function* stoppedClockIn(
   graph: Graph,
   { states, firstStep, taken, cut }: DeadEnd,
   clocks: Clocks,
-): Pausing<string | undefined> {
+): PausableWork<string | undefined> {
   const { space, visited } = graph.search;
   const isDue = (step: GenericStep): boolean => isOfTime(step) && cut.has(step) && !taken.has(step);
   for (const state of states) {
@@ -87,24 +87,28 @@ function* stoppedClockIn(
       .map((edge) => graph.step(edge))
       .filter(isDue);
     const blocked = due.find((step) => space.effectsOf(visited.state(state), step).isBlocked);
-    if (blocked !== undefined) return lacksRoom(blocked);
+    if (blocked !== undefined) return noRoomText(blocked);
     if (graph.pace.isPauseDue()) yield;
   }
-  const isInstant = (state: number): boolean => clocks.isInstant(visited.state(state)[space.zone] as number);
+  const isInstant = (state: number): boolean => clocks.isDueAtOnce(visited.state(state)[space.zoneIndex] as number);
   if (cut.size > 0 || !(yield* graph.pace.every(states, isInstant))) return undefined;
   return `time cannot go on, since "${firstStep?.name}" repeats for ever in no time: give it a delay`;
 }
 
-export const lacksRoom = ({ name }: GenericStep): string =>
+export const noRoomText = ({ name }: GenericStep): string =>
   `time cannot go on, since "${name}" is due and waits for room: raise \`network.capacity\`, or send less`;
 
 /**
  * Says whether the bounds cut every path to the goal: from all states in which it is due (`owing`), or from a dead end that does not reach it beyond
  * them either.
  */
-export function* isCutOff(search: GenericSearch, owing: Int32Array, { isMet }: Obligation): Pausing<boolean> {
+export function* boundsCutOffGoal(
+  search: GenericSearch,
+  owing: Int32Array,
+  { isMet }: Obligation,
+): PausableWork<boolean> {
   const graph = new Graph(search);
-  const region = graph.enclose(owing);
+  const region = graph.newRegionOf(owing);
   const leaves = (edge: number): boolean => graph.target(edge) >= 0 && graph.regionOf(graph.target(edge)) !== region;
   if (owing.length > 0 && (yield* graph.pace.every(owing, (state) => !graph.hasEdge(state, leaves)))) return true;
   let budget = BEYOND.all;
@@ -124,7 +128,7 @@ function statesToGoal(space: Space, from: Int32Array, isMet: Obligation['isMet']
   space.ignoresBounds = true;
   try {
     for (const state of seen.values())
-      for (const { step, next } of seen.size > BEYOND.each ? [] : possibleAt(space, state)) {
+      for (const { step, next } of seen.size > BEYOND.each ? [] : possibleStepsAt(space, state)) {
         if (step.isFault) continue;
         if (isMet(next)) return seen.size;
         seen.set(next.join(), next);
@@ -146,13 +150,13 @@ const isOfTime = ({ kind }: GenericStep): boolean => kind === 'timer' || kind ==
  * Says whether a bound stops time while the deadline of this claim is open, and the deadline may be missed if time goes on. If the search beyond the
  * bounds does not end, the answer is yes.
  */
-export function* hidesDeadline(search: GenericSearch, claim: number): Pausing<boolean> {
+export function* hidesDeadline(search: GenericSearch, claim: number): PausableWork<boolean> {
   const graph = new Graph(search);
   const { space, visited, expanded } = search;
-  const isOpen = (state: Int32Array): boolean => space.clocks?.isOpen(state[space.zone] as number, claim) === true;
+  const isOpen = (state: Int32Array): boolean => space.clocks?.isOpen(state[space.zoneIndex] as number, claim) === true;
   const beyond = new Map<string, Int32Array>();
   const follow = (from: Int32Array, mayTake: (step: GenericStep) => boolean): boolean => {
-    const possible = possibleAt(space, from);
+    const possible = possibleStepsAt(space, from);
     for (const { step, next } of possible) if (mayTake(step) && isOpen(next)) beyond.set(next.join(), next);
     return possible.some(({ step }) => step.kind === 'late' && step.what === claim);
   };

@@ -9,7 +9,7 @@ import type { ModelTables } from './tables.ts';
 export const EMPTY = 0;
 
 /** What a step does with a message in its party's inbox: nothing, receive it, lose it, or put a duplicate at the head of its link. */
-export const [KEEPS, RECEIVES, LOSES, QUEUES_COPY] = [0, 1, 2, 3];
+export const [KEEPS_INBOX, RECEIVES, LOSES, QUEUES_COPY] = [0, 1, 2, 3];
 /** These two kinds of look-up share the cache with the changes above, so all six numbers must differ. */
 const [ADDS, IS_FULL] = [4, 5];
 
@@ -22,7 +22,7 @@ export interface InboxParts {
 
 export interface Inbox extends InboxParts {
   /** The messages that may arrive next: each different one, or with FIFO order the oldest of each sender. */
-  readonly heads: readonly number[];
+  readonly deliverable: readonly number[];
 }
 
 export class Inboxes {
@@ -91,7 +91,7 @@ export class Inboxes {
     const isHead = (message: number, place: number): boolean =>
       place === 0 || !this.shareQueue(messages[place - 1] as number, message);
     this.size++;
-    all.push({ messages, echoes, heads: this.isSet ? messages : messages.filter(isHead) });
+    all.push({ messages, echoes, deliverable: this.isSet ? messages : messages.filter(isHead) });
     return number;
   }
 

@@ -6,8 +6,8 @@
  * The search calls `beginAt` before it expands a state. `Space.expand` then calls `leavesOutAll` for each party that has moves, and `leavesOut` for
  * each possible move. A *call* is a message that its receiver takes within the same step.
  */
-import { KEEPS } from './inboxes.ts';
-import type { Listing, Move, MoveOutcome } from './moves.ts';
+import { KEEPS_INBOX } from './inboxes.ts';
+import type { Move, MoveListing, MoveOutcome } from './moves.ts';
 import type { Space, StepFilter } from './space.ts';
 import { type Op, SEND } from './tables.ts';
 
@@ -29,7 +29,7 @@ export class KnownSuccessors implements StepFilter {
       conditions.within !== undefined || conditions.when.some(Boolean) || compiled.monitors.width > 0;
     this.space = space;
     this.parties = compiled.model.parties.length;
-    this.commutes = !space.isBounded && !space.isExact && space.symmetry === undefined && !readsWholeState;
+    this.commutes = !space.countsEqualMessages && !space.isExact && space.symmetry === undefined && !readsWholeState;
     this.parent = new Int32Array(space.width);
   }
 
@@ -44,10 +44,10 @@ export class KnownSuccessors implements StepFilter {
   }
 
   /** Skips all moves of a party at once, if `leavesOut` would plainly skip each. */
-  leavesOutAll(listing: Listing): boolean {
+  leavesOutAll(listing: MoveListing): boolean {
     const { party, inbox, count } = listing;
     if (party >= this.mover || this.space.moves.hasCalls) return false;
-    if (this.parent[this.parties + party] !== inbox || !this.space.moves.alwaysMovesOn(listing)) return false;
+    if (this.parent[this.parties + party] !== inbox || !this.space.moves.alwaysChangesNode(listing)) return false;
     this.foundEarlier += count;
     return true;
   }
@@ -57,7 +57,7 @@ export class KnownSuccessors implements StepFilter {
     const { party } = move.step;
     if (outcome.equalTimers > 0) return false;
     if (outcome.node === state[party]) {
-      const isIdle = move.change === KEEPS && move.fault < 0 && this.sendsNothingNew(state, outcome.ops);
+      const isIdle = move.change === KEEPS_INBOX && move.fault < 0 && this.sendsNothingNew(state, outcome.ops);
       if (isIdle) this.idle++;
       return isIdle;
     }
@@ -77,7 +77,7 @@ export class KnownSuccessors implements StepFilter {
   }
 
   private sendsNothingNew(state: Int32Array, ops: readonly Op[]): boolean {
-    const { inboxes, isBounded, compiled } = this.space;
+    const { inboxes, countsEqualMessages: isBounded, compiled } = this.space;
     for (let index = 0; index < ops.length; index++) {
       const { kind, what } = ops[index] as Op;
       if (kind !== SEND || isBounded) return false;

@@ -2,15 +2,15 @@
  * Gives the verdicts on a model's liveness properties, for `verification.ts`. It runs a second search that keeps its edges, and looks for a fair
  * cycle on which a property stays due (`liveness.ts`). If there is none, it checks that the bounds have not hidden one (`hidden-by-bounds.ts`).
  *
- * `unlessDropped` runs a long pass, and gives no result if an interruption has made it abandon that pass.
+ * `runAbandoningIfInterrupted` runs a long pass, and gives no result if an interruption has made it abandon that pass.
  */
 import type { Property } from '../../../properties/property.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
-import { type Pausing, unlessDropped } from '../../../sims/model-checker/pace.ts';
-import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
-import { boundedBecause } from '../../../sims/model-checker/verification-result.ts';
+import { type PausableWork, runAbandoningIfInterrupted } from '../../../sims/model-checker/pace.ts';
+import { type InterruptibleWork, withReportsConverted } from '../../../sims/model-checker/slices.ts';
+import { whySearchStoppedEarly } from '../../../sims/model-checker/verification-result.ts';
 import { counterexampleOf, type GenericCounterexample, obligationOf, walkAlongLasso } from './counterexamples.ts';
-import { hidesDeadline, isCutOff, standstillIn } from './hidden-by-bounds.ts';
+import { boundsCutOffGoal, hidesDeadline, whyTimeCannotPassIn } from './hidden-by-bounds.ts';
 import { analyseObligation, type DueAnalysis } from './liveness.ts';
 import { GenericSearch, type Limits } from './search.ts';
 import { Space, type SpaceOptions } from './space.ts';
@@ -45,7 +45,7 @@ export function* livenessOf(
   options: Limits & Omit<SpaceOptions, 'isExact'>,
   mayStandStill: boolean,
   searched?: Space,
-): Slices<Liveness> {
+): InterruptibleWork<Liveness> {
   const { order, loses, repeats } = system.compiled.model.network;
   /** On such a network a message must not stay in the inbox for ever, or fairness would demand all its duplicates too. */
   const isExact = order === 'none' && repeats && !loses;
@@ -55,19 +55,23 @@ export function* livenessOf(
       : new Space(system.compiled, { ...options, isExact });
   const limits = { mostBytes: options.mostBytes, mostStates: options.mostStates };
   const slices = new GenericSearch(space, { ...limits, keepsEdges: true }).run();
-  const graph = yield* reporting(slices, (progress) => ({ ...progress, phase: 'liveness' }));
+  const graph = yield* withReportsConverted(slices, (progress) => ({ ...progress, phase: 'liveness' }));
   const { size: states } = graph.visited;
-  const bounded = boundedBecause({ ended: graph.ended, states }, limits);
+  const bounded = whySearchStoppedEarly({ ended: graph.ended, states }, limits);
   const remedy = isExact ? '; a network that repeats and never loses has by far the largest graph' : '';
   const progress = { phase: 'cycles', states, waiting: 0, depth: 0, bytes: 0 };
   const analysis = findingsIn({ system, graph, bounded, remedy }, livenessProperties, mayStandStill);
-  const { result, isInterrupted } = yield* unlessDropped(analysis, progress, graph.ended === 'interrupted');
+  const { result, isInterrupted } = yield* runAbandoningIfInterrupted(
+    analysis,
+    progress,
+    graph.ended === 'interrupted',
+  );
   if (result?.needsSearchWithoutSymmetry === true && !isInterrupted)
     return yield* livenessOf(system, livenessProperties, { ...options, symmetry: false }, mayStandStill);
   const { verdicts, standstill } = result ?? droppedFindings(livenessProperties, mayStandStill);
   const cut = graph.cuts === 0 ? '' : '; schedules that leave the bounds are not followed';
   const words = `on ${states} states, with weak fairness and finitely many faults${cut}`;
-  return { verdicts, scopeText: words, isInterrupted, isFull: space.isFull, standstill };
+  return { verdicts, scopeText: words, isInterrupted, isFull: space.hasHitCapacity, standstill };
 }
 
 interface KeptGraph {
@@ -97,7 +101,7 @@ function* findingsIn(
   kept: KeptGraph,
   livenessProperties: readonly Property[],
   mayStandStill: boolean,
-): Pausing<Findings> {
+): PausableWork<Findings> {
   const { system, graph, bounded } = kept;
   const owedBy = new Map<Property, DueAnalysis>();
   for (const property of livenessProperties) {
@@ -109,15 +113,15 @@ function* findingsIn(
   const verdicts = new Map<Property, PropertyVerdictOfSearch>();
   for (const [property, owed] of owedBy) verdicts.set(property, yield* verdictOn(kept, property, owed));
   if (!mayStandStill) return { verdicts, standstill: undefined, needsSearchWithoutSymmetry: false };
-  const standstill = bounded === null ? yield* standstillIn(graph) : unknownStandstill(bounded);
+  const standstill = bounded === null ? yield* whyTimeCannotPassIn(graph) : unknownStandstill(bounded);
   return { verdicts, standstill, needsSearchWithoutSymmetry: false };
 }
 
 function* verdictOn(
   kept: KeptGraph,
   property: Property,
-  { lasso, hasArisen, owers }: DueAnalysis,
-): Pausing<PropertyVerdictOfSearch> {
+  { lasso, hasArisen, dueStates: owers }: DueAnalysis,
+): PausableWork<PropertyVerdictOfSearch> {
   const { system, graph, bounded, remedy } = kept;
   const { space } = graph;
   const propertyIndex = system.properties.indexOf(property);
@@ -127,12 +131,12 @@ function* verdictOn(
   }
   if (bounded !== null)
     return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}${remedy}` };
-  const bound = graph.cuts > graph.full ? '`within`' : 'the capacity';
+  const bound = graph.cuts > graph.capacityCuts ? '`within`' : 'the capacity';
   const deadline = space.conditions.claims.findIndex(
     (claim) => claim.propertyIndex === propertyIndex && claim.within !== undefined,
   );
   const mayBeCutOff = graph.cuts > 0 && system.compiled.monitors.width === 0;
-  if (mayBeCutOff && (yield* isCutOff(graph, owers, obligationOf(space, propertyIndex))))
+  if (mayBeCutOff && (yield* boundsCutOffGoal(graph, owers, obligationOf(space, propertyIndex))))
     return {
       verdict: 'not judged',
       excuse: `${bound} cuts every way to its goal from a state that owes it: raise that bound, or let the machine itself give up`,

@@ -4,7 +4,7 @@
  * main caller.
  */
 import type { Components } from '../../../sims/model-checker/liveness/components.ts';
-import type { Pausing } from '../../../sims/model-checker/pace.ts';
+import type { PausableWork } from '../../../sims/model-checker/pace.ts';
 import { FairGraph, type FairPart } from './fairness.ts';
 import type { Reached } from './graph.ts';
 import type { GenericSearch } from './search.ts';
@@ -26,13 +26,13 @@ export interface Lasso {
 export interface DueAnalysis {
   readonly hasArisen: boolean;
   /** The states in which the obligation is due, in breadth-first order from where it arises. */
-  readonly owers: Int32Array;
+  readonly dueStates: Int32Array;
   readonly lasso: Lasso | undefined;
   /** True if those states have a fault-free cycle. Under symmetry a cycle may come back with the parties exchanged, so its fairness cannot be decided. */
   readonly hasCycles: boolean;
 }
 
-export function* analyseObligation(search: GenericSearch, obligation: Obligation): Pausing<DueAnalysis> {
+export function* analyseObligation(search: GenericSearch, obligation: Obligation): PausableWork<DueAnalysis> {
   const graph = new FairGraph(search);
   const { hasArisen, owing } = yield* whereOwed(graph, obligation);
   const owers = owing.states;
@@ -41,15 +41,18 @@ export function* analyseObligation(search: GenericSearch, obligation: Obligation
     graph.hasEdge(state, (edge) => graph.target(edge) === state && graph.isFaultFree(edge));
   const hasCycles = components.count < owers.length || (yield* graph.pace.some(owers, hasLoop));
   const nearest = yield* nearestFairPart(graph, owers, components);
-  if (nearest === undefined) return { hasArisen, hasCycles, owers, lasso: undefined };
+  if (nearest === undefined) return { hasArisen, hasCycles, dueStates: owers, lasso: undefined };
   const { from: arisen, edges } = owing.pathTo(nearest.entry);
-  const stem = [...search.chain(arisen), ...edges.map((edge) => graph.target(edge))];
+  const stem = [...search.statesOnPathTo(arisen), ...edges.map((edge) => graph.target(edge))];
   const cycle = yield* graph.fairCycle(nearest.entry, nearest.part);
-  return { hasArisen, hasCycles, owers, lasso: { stem, cycle } };
+  return { hasArisen, hasCycles, dueStates: owers, lasso: { stem, cycle } };
 }
 
 /** Finds the states in which the obligation is due: those reached from a state in which it arose, without meeting it in between. */
-function* whereOwed(graph: FairGraph, { arises, isMet }: Obligation): Pausing<{ hasArisen: boolean; owing: Reached }> {
+function* whereOwed(
+  graph: FairGraph,
+  { arises, isMet }: Obligation,
+): PausableWork<{ hasArisen: boolean; owing: Reached }> {
   const { expanded, visited, space } = graph.search;
   const isOpen = new Uint8Array(visited.size);
   const due = new Int32Array(expanded);
@@ -73,7 +76,7 @@ function* nearestFairPart(
   graph: FairGraph,
   states: Int32Array,
   components: Components,
-): Pausing<{ entry: number; part: FairPart } | undefined> {
+): PausableWork<{ entry: number; part: FairPart } | undefined> {
   const componentOf = new Int32Array(graph.search.visited.size);
   for (let component = 0; component < components.count; component++) {
     for (const state of components.at(component)) componentOf[state] = component;

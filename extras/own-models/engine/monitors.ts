@@ -11,7 +11,7 @@ import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.t
 import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
 import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import { ObservationIds } from '../../../sims/run/observations/observation-ids.ts';
-import type { Judging } from './judging.ts';
+import type { MonitorSetup } from './monitor-setup.ts';
 import type { ModelTables } from './tables.ts';
 
 interface LineInfo {
@@ -26,13 +26,13 @@ export class Monitors {
   /** The number of integers in a memory: one for the global state, then one for each child. It is 0 without monitors. */
   readonly width: number;
   private readonly tables: ModelTables;
-  private readonly judging: Judging;
+  private readonly judging: MonitorSetup;
   private readonly judge: JointMonitor;
   private readonly observationIds = new ObservationIds();
   private readonly narrationIds = new ObservationIds();
   private readonly lines: (LineInfo | undefined)[] = [];
 
-  constructor(tables: ModelTables, judging: Judging) {
+  constructor(tables: ModelTables, judging: MonitorSetup) {
     this.tables = tables;
     this.judging = judging;
     this.width = judging.properties.length === 0 ? 0 : 1 + judging.children.length;
@@ -57,7 +57,12 @@ export class Monitors {
     if (observationId < 0) return undefined;
     const { judge } = this;
     const before = child < 0 ? 0 : (memory[at + 1 + child] as number);
-    judge.step(memory[at] as number, before, observationId, this.observationIds.all[observationId] as AbstractObservation);
+    judge.step(
+      memory[at] as number,
+      before,
+      observationId,
+      this.observationIds.all[observationId] as AbstractObservation,
+    );
     memory[at] = judge.nextGlobalState;
     if (child >= 0) memory[at + 1 + child] = judge.nextLocalState;
     return judge.verdict;

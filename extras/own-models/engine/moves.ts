@@ -6,7 +6,7 @@
 import type { InternalEvent } from '../../../model/system/model.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import type { CachedCondition, Conditions } from './conditions.ts';
-import { type Inboxes, KEEPS, LOSES, QUEUES_COPY, RECEIVES } from './inboxes.ts';
+import { type Inboxes, KEEPS_INBOX, LOSES, QUEUES_COPY, RECEIVES } from './inboxes.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH } from './narration.ts';
 import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
 import { type GenericStep, StepCatalog } from './steps.ts';
@@ -44,7 +44,7 @@ export interface Move {
 }
 
 /** The moves of a party that has this node and inbox. Only the first `count` of `moves` are valid, since the object is reused. */
-export interface Listing {
+export interface MoveListing {
   readonly party: number;
   node: number;
   inbox: number;
@@ -94,7 +94,7 @@ const withoutReaction = (node: number): MoveOutcome => ({
 const moveOf = (step: GenericStep, by: number, compute: Move['compute'], more: Partial<Move> = {}): Move => ({
   step,
   message: more.message ?? -1,
-  change: more.change ?? KEEPS,
+  change: more.change ?? KEEPS_INBOX,
   from: more.from ?? -1,
   when: more.when,
   fault: more.fault ?? -1,
@@ -123,7 +123,7 @@ export class Moves {
   private readonly isExact: boolean;
   private readonly known: readonly NodeMoves[][];
   /** A direct-mapped cache: for each party and hash of node and inbox, the last listing with that hash. */
-  private readonly listings: (Listing | undefined)[];
+  private readonly listings: (MoveListing | undefined)[];
   /** The internal events of each party. */
   private readonly internalEvents: readonly (readonly OwnEvent[])[];
   private readonly calls = new Memo<MoveOutcome>();
@@ -146,7 +146,7 @@ export class Moves {
   }
 
   /** The result is valid only until the next call for the same party. */
-  list(party: number, node: number, inbox: number): Listing {
+  list(party: number, node: number, inbox: number): MoveListing {
     const hash = (Math.imul(node, 0x9e3779b1) ^ Math.imul(inbox, 0x85ebca6b)) >>> (32 - LISTING_BITS);
     const place = (party << LISTING_BITS) + hash;
     this.listings[place] ??= { party, node: -1, inbox: -1, count: 0, moves: [], movesOn: undefined };
@@ -162,13 +162,13 @@ export class Moves {
   }
 
   /** Says whether each move is known to be possible whatever the other parties do, to have one outcome, and to lead to another node. */
-  alwaysMovesOn(listing: Listing): boolean {
+  alwaysChangesNode(listing: MoveListing): boolean {
     listing.movesOn ??= this.movesOn(listing);
     return listing.movesOn === true;
   }
 
   /** Returns undefined if an outcome has not been computed yet. */
-  private movesOn({ moves, count, node }: Listing): boolean | undefined {
+  private movesOn({ moves, count, node }: MoveListing): boolean | undefined {
     for (let index = 0; index < count; index++) {
       const { outcome, when, fault } = moves[index] as Move;
       if (when !== undefined || outcome === null) return false;
@@ -183,7 +183,7 @@ export class Moves {
   private fill(listed: Move[], party: number, node: number, inbox: number): number {
     const { messages } = this.tables;
     const known = (this.known[party] as NodeMoves[])[node] ?? this.begin(party, node);
-    const { heads, echoes } = this.inboxes.at(party, inbox);
+    const { deliverable: heads, echoes } = this.inboxes.at(party, inbox);
     const repeats = echoes.length === 0 ? NO_MOVES : this.ofEchoes(party, node, inbox);
     let count = known.status === DOWN ? added(listed, 0, this.ownOf(party, node, known)) : 0;
     for (let head = 0; head < heads.length; head++) {
@@ -205,7 +205,7 @@ export class Moves {
   }
 
   /** Returns the variants of a move in which the party crashes or stops inside the step. */
-  tornOf(move: Move, { row, before }: MoveOutcome): readonly Move[] {
+  withCrashInside(move: Move, { row, before }: MoveOutcome): readonly Move[] {
     const { step: base, by, message, change } = move;
     move.torn ??= (this.internalEvents[base.party] ?? []).flatMap(({ what, fault }) => {
       if (typeof what !== 'string') return [];
@@ -289,21 +289,21 @@ export class Moves {
     const made = (kind: GenericStep['kind'], change: number): readonly Move[] => [
       this.ofMessage(kind, node, message, change),
     ];
-    if (!isExact && repeats && order === 'none') return isTaken ? made('deliver', KEEPS) : NO_MOVES;
+    if (!isExact && repeats && order === 'none') return isTaken ? made('deliver', KEEPS_INBOX) : NO_MOVES;
     const repeatsOnlyEchoes = redelivers || tables.model.time !== undefined;
     return [
       ...(canArrive ? made('deliver', RECEIVES) : []),
-      ...(repeats && !repeatsOnlyEchoes && isTaken ? made('repeat', KEEPS) : []),
+      ...(repeats && !repeatsOnlyEchoes && isTaken ? made('repeat', KEEPS_INBOX) : []),
       ...(loses && (isExact || order === 'fifo') ? made('lose', LOSES) : []),
     ];
   }
 
   private ofEchoes(party: number, node: number, inbox: number): readonly Move[] {
     const { inboxes, tables } = this;
-    const { echoes, heads } = inboxes.at(party, inbox);
+    const { echoes, deliverable: heads } = inboxes.at(party, inbox);
     const ofEcho = (message: number): readonly Move[] => {
       const { canArrive, isTaken } = this.receptionOf(party, node, message);
-      if (canArrive) return isTaken ? [this.ofMessage('repeat', node, message, KEEPS)] : NO_MOVES;
+      if (canArrive) return isTaken ? [this.ofMessage('repeat', node, message, KEEPS_INBOX)] : NO_MOVES;
       /** On a FIFO link, a duplicate that has to wait holds up the messages behind it. */
       const waits = tables.model.network.order === 'fifo' && this.nodes.at(party, node).status === UP;
       return waits ? [this.ofMessage('repeat', node, message, QUEUES_COPY)] : NO_MOVES;
@@ -328,7 +328,7 @@ export class Moves {
   private ofMessage(kind: GenericStep['kind'], node: number, message: number, change: number): Move {
     const { from, to, event } = this.tables.messages.at(message);
     this.size++;
-    const arrives = change === KEEPS || change === RECEIVES;
+    const arrives = change === KEEPS_INBOX || change === RECEIVES;
     const compute = (): MoveOutcome =>
       arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node);
     return moveOf(this.steps.of(kind, message, to), BY_MESSAGE, compute, {
@@ -355,7 +355,7 @@ export class Moves {
       else ops.push(op);
     }
     const beside = (timer: number): number =>
-      this.tables.timers.at(timer).stacks && !row.restarts.includes(timer)
+      this.tables.timers.at(timer).stacks && !row.restartedTimers.includes(timer)
         ? parts.timers.filter((each) => each === timer).length
         : 0;
     if (row.order.length > 0) {
@@ -365,7 +365,10 @@ export class Moves {
       );
       node = this.nodes.changed(party, node, { order: [...order, ...added] });
     }
-    const equalTimers = row.ops.reduce((most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most), 0);
+    const equalTimers = row.ops.reduce(
+      (most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most),
+      0,
+    );
     this.hasCalls ||= ops.some(({ kind }) => kind === CALL);
     return { row, node, ops, equalTimers, before: row.torn.length > 0 ? parts : undefined };
   }

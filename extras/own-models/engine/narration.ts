@@ -6,11 +6,11 @@
 import type { Observation, ObservationOf } from '../../../model/observation.ts';
 import { dataText, eventText } from '../../../model/system/data.ts';
 import type { PartyObservation, StateView } from '../../../model/system/model.ts';
-import { eventWords, timerWords } from '../../../properties/event-words.ts';
+import { phraseOfObservation, rewordedTimerPhrase } from '../../../properties/event-words.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { CachedClaim, PartyStates } from './conditions.ts';
-import type { Judging } from './judging.ts';
+import type { MonitorSetup } from './monitor-setup.ts';
 import { CALL, CRASH, type ModelTables, RESTART, type ReactionRow, SEND, START } from './tables.ts';
 
 type Stepped = ObservationOf<'stepped'>;
@@ -25,13 +25,13 @@ const AFTER_LEAD = ': ';
 
 export class Narration {
   private readonly tables: ModelTables;
-  private readonly children: Judging['children'];
+  private readonly children: MonitorSetup['children'];
   /** Caches lines. The last part of the key tells the kinds apart: 0 a step, 1 a network fault, 2 a partition, 3 a step with an observer's change. */
   private readonly lines = new Memo<number>();
   /** For each line that has more than a lead, the length of its lead. */
   private readonly leadLengths = new Map<number, number>();
 
-  constructor(tables: ModelTables, children: Judging['children']) {
+  constructor(tables: ModelTables, children: MonitorSetup['children']) {
     this.tables = tables;
     this.children = children;
   }
@@ -43,7 +43,7 @@ export class Narration {
     const { tables } = this;
     if (tables.actors.length === tables.parties.length) return line;
     return row.ops
-      .filter((op) => tables.tellsObserver(op))
+      .filter((op) => tables.isCallToObserver(op))
       .map(({ what }) => tables.messages.at(what))
       .map(({ to, event }) => tables.row(to, (partyStates[to] as number) >> 1, event))
       .filter(({ isIgnored }) => !isIgnored)
@@ -116,7 +116,7 @@ export class Narration {
     return lines
       .slice(0, end)
       .map((line, seq) => this.observation(line, seq, times[seq] as number, causes[seq] as number))
-      .map((line) => (this.tables.model.time === undefined ? line : stamped(line, line.at ?? 0)));
+      .map((line) => (this.tables.model.time === undefined ? line : withTimeInText(line, line.at ?? 0)));
   }
 
   observation(line: number, seq: number, at: number, cause: number): Observation {
@@ -138,9 +138,9 @@ export class Narration {
   phrasesOf(line: number): readonly string[] {
     const observation = this.observation(line, 0, 0, -1);
     const length = this.leadLengths.get(line);
-    if (length === undefined || observation.type !== 'stepped') return [eventWords(observation)];
+    if (length === undefined || observation.type !== 'stepped') return [phraseOfObservation(observation)];
     const { text } = observation;
-    return [timerWords(text.slice(0, length)), text.slice(length + AFTER_LEAD.length)];
+    return [rewordedTimerPhrase(text.slice(0, length)), text.slice(length + AFTER_LEAD.length)];
   }
 
   private stepLine(row: ReactionRow, by: number): number {
@@ -185,7 +185,7 @@ export class Narration {
   private sendsOf({ ops }: ReactionRow): readonly string[] {
     const { tables } = this;
     const receivers = new Map<number, string[]>();
-    for (const { kind, what } of ops.filter((op) => !tables.tellsObserver(op))) {
+    for (const { kind, what } of ops.filter((op) => !tables.isCallToObserver(op))) {
       if (kind !== SEND && kind !== CALL) continue;
       const { to, event } = tables.messages.at(what);
       receivers.set(event, [...(receivers.get(event) ?? []), tables.idOf(to)]);
@@ -226,14 +226,15 @@ export function sidesText({ actors }: ModelTables, apart: number): string {
 }
 
 /** Appends the time to a line of a system with the option `time`. */
-export const stamped = (line: Observation, ms: number): Observation =>
+export const withTimeInText = (line: Observation, ms: number): Observation =>
   line.type === 'stepped'
     ? { ...line, at: Math.round(ms), text: `${line.text.slice(0, MAX_TEXT - 32)} [${ms} ms]` }
     : line;
 
 const withoutStamp = (text: string): string => text.replace(/ \[[\d.]+ ms]$/, '');
 
-export const unstamped = (line: Observation): Observation =>
+export const withoutTimeInText = (line: Observation): Observation =>
   line.type === 'stepped' ? { ...line, text: withoutStamp(line.text) } : line;
 
-export const lateText = ({ within, id }: CachedClaim): string => `${within} ms have passed, and ${id} is still owed`;
+export const missedDeadlineText = ({ within, id }: CachedClaim): string =>
+  `${within} ms have passed, and ${id} is still owed`;

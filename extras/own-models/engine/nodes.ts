@@ -55,7 +55,7 @@ export class Nodes {
     const parts = this.at(party, node);
     const stays = (each: number): boolean => stacks || timers.at(each).slot !== slot;
     const others = parts.timers.filter(stays);
-    if (parts.timers.some((each) => timers.at(each).slot === slot)) this.tables.startsAgain(timers.at(what));
+    if (parts.timers.some((each) => timers.at(each).slot === slot)) this.tables.noteStartWhileRunning(timers.at(what));
     const change = {
       timers: kind === ARM ? [...others, what] : others,
       order: parts.order.filter((pair) => pair.every(stays)),

@@ -4,7 +4,7 @@
  * shared by all conditions that read the same parties.
  */
 import { ABSENT, IntLists } from '../../../properties/int-tables.ts';
-import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
+import { grownIntArray } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { PartyStates } from './conditions.ts';
 import type { Swap } from './renaming.ts';
 
@@ -41,7 +41,7 @@ export class Questions {
     const question = numbers.number();
     if (question < this.size) return question;
     const at = this.size++ * width;
-    if (at + width > this.rows.length) this.rows = grown(this.rows, at + width).fill(ABSENT, at);
+    if (at + width > this.rows.length) this.rows = grownIntArray(this.rows, at + width).fill(ABSENT, at);
     const { rows } = this;
     rows[at] = party;
     for (let each = 0; each < partyStates.length; each++) rows[at + FIRST_STATE + each] = partyStates[each] as number;

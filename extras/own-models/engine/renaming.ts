@@ -3,13 +3,13 @@
  * *member* is a group of parties that move together. The *image* of a state, event, message, timer, node or inbox is the same thing with those ids
  * exchanged. `symmetry.ts` applies swaps to every successor, so `rename` is hot code.
  */
-import { renamed } from '../../../model/system/data.ts';
+import { withPartiesRenamed } from '../../../model/system/data.ts';
 import type { SymmetryUnit } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
+import { grownIntArray } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
-import { ARM, DISARM, type ModelTables, type Op, RESTART, SAY } from './tables.ts';
+import { ARM, DISARM, type ModelTables, type Op, RESTART, WRITE_LINE } from './tables.ts';
 
 export type Names = ReadonlyMap<string, string>;
 
@@ -37,7 +37,7 @@ class Images {
   set(party: number, number: number, image: number): number {
     let list = this.lists[party] as Int32Array;
     if (number >= list.length) {
-      list = grown(list, number + 1).fill(ABSENT, list.length);
+      list = grownIntArray(list, number + 1).fill(ABSENT, list.length);
       this.lists[party] = list;
     }
     list[number] = image;
@@ -118,11 +118,16 @@ export class Swap {
   event(event: number): number {
     const known = event <= RESTART ? event : this.images.get(EVENT, 0, event);
     if (known !== ABSENT) return known;
-    return this.images.set(EVENT, 0, event, this.tables.event(renamed(this.tables.events.at(event), this.names)));
+    return this.images.set(
+      EVENT,
+      0,
+      event,
+      this.tables.event(withPartiesRenamed(this.tables.events.at(event), this.names)),
+    );
   }
 
   op({ kind, what }: Op): Op {
-    if (kind === SAY) return { kind, what };
+    if (kind === WRITE_LINE) return { kind, what };
     return { kind, what: kind === ARM || kind === DISARM ? this.timer(what) : this.message(what) };
   }
 

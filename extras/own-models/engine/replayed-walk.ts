@@ -24,9 +24,9 @@ import { walkToDeadlock } from './deadlock-verdict.ts';
 import { deadlocksIn } from './deadlocks.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
 import { GenericSearch } from './search.ts';
-import { optionsOf, Space } from './space.ts';
+import { Space, spaceOptionsOfSaved } from './space.ts';
 import type { GenericSystem } from './system.ts';
-import { possibleAt, Walk } from './walk.ts';
+import { possibleStepsAt, Walk } from './walk.ts';
 
 const MAX_STATES_AFTERWARDS = 300_000;
 
@@ -40,11 +40,12 @@ export function walkAgain(space: Space, schedule: readonly SavedStep[]): WalkedA
   const walk = new Walk(space);
   let divergedAt: number | undefined;
   for (const [index, { step: name, shows }] of schedule.entries()) {
-    const steps = possibleAt(space, walk.state).map(({ step }) => step);
+    const steps = possibleStepsAt(space, walk.state).map(({ step }) => step);
     const step =
       steps.find((each) => each.name === name) ?? steps.find((each) => space.moves.steps.sortedName(each) === name);
     if (step !== undefined) walk.take(step);
-    if (divergedAt === undefined && (step === undefined || walk.taken().at(-1)?.shows !== shows)) divergedAt = index + 1;
+    if (divergedAt === undefined && (step === undefined || walk.savedSteps().at(-1)?.shows !== shows))
+      divergedAt = index + 1;
   }
   return { walk, divergedAt };
 }
@@ -57,7 +58,7 @@ export function replayGenericWalk(system: GenericSystem, saved: SavedPath): Retu
   try {
     return replayed(system, saved);
   } catch (error) {
-    return replayed(system.inOrderAfter(error), saved);
+    return replayed(system.keepingOrderOrRethrow(error), saved);
   }
 }
 
@@ -66,7 +67,7 @@ function replayed(
   saved: SavedPath,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const recorded = [...system.properties, NO_DEADLOCK].find(({ id }) => id === saved.property) as Property;
-  const space = new Space(system.compiled, optionsOf(saved.setting));
+  const space = new Space(system.compiled, spaceOptionsOfSaved(saved.setting));
   const { walk } = walkAgain(space, saved.schedule);
   const isDeadlocked = () =>
     recorded === NO_DEADLOCK && walk.violations.some(({ property }) => property === NO_DEADLOCK.id);

@@ -20,7 +20,7 @@ export class RunClock {
   readonly queue = new EventQueue(LATENCY);
   now = 0;
   /** The number of steps that parties have taken. */
-  taken = 0;
+  stepsTaken = 0;
   choices: Choices = { pick: () => 0 };
   private readonly scenario: GenericScenario;
   private readonly time: Time | undefined;
@@ -40,14 +40,14 @@ export class RunClock {
     this.counters = counters;
     this.queue.clear();
     this.now = 0;
-    this.taken = 0;
+    this.stepsTaken = 0;
     this.skipped = 0;
     this.longest = 0;
   }
 
   /** Faults happen only in the first quarter of a run's steps, so that a correct system can reach its end. */
   get isInFaultWindow(): boolean {
-    return !this.scenario.whereEnabled || this.taken * 4 < this.scenario.maximumEvents;
+    return !this.scenario.whereEnabled || this.stepsTaken * 4 < this.scenario.maximumEvents;
   }
 
   /** Queues an entry `after` ms from now. `kind`, `a` and `b` are the caller's, and `cause` is the index of the trace line that has caused the entry. */
@@ -75,7 +75,7 @@ export class RunClock {
    * Draws whether everything else is so slow that a timer or event comes first, however long it waits. The caller then queues it without its wait,
    * and `waitUntil` jumps the clock when it comes, so nothing happens before its time.
    */
-  overtakes(choicePoint: number, wait: number): boolean {
+  drawsClockJump(choicePoint: number, wait: number): boolean {
     this.longest = Math.max(this.longest, wait);
     return this.scenario.whereEnabled === true && this.time === undefined && this.drawsFault(choicePoint, 'delay');
   }
@@ -99,7 +99,7 @@ export class RunClock {
   }
 
   /** Returns how long each copy of a message takes. The list is empty if the message is lost. */
-  transits(choicePoint: number, { loses, repeats, order }: ModelNetwork): readonly number[] {
+  drawTransitTimes(choicePoint: number, { loses, repeats, order }: ModelNetwork): readonly number[] {
     if (loses && this.drawsFault(choicePoint, 'loss')) return [];
     const transitOf = (copy: number): number =>
       this.latency(choicePoint, () => LATENCY * copy + this.drawExtraDelay(choicePoint));
@@ -110,18 +110,18 @@ export class RunClock {
       (transits.length === 1 || this.scenario.whereEnabled) &&
       this.drawsFault(choicePoint, 'duplication')
     )
-      transits.push(areCopiesUnbounded ? this.whenever(choicePoint) : transitOf(transits.length + 1));
+      transits.push(areCopiesUnbounded ? this.drawArbitraryWait(choicePoint) : transitOf(transits.length + 1));
     return transits;
   }
 
   /** Returns how long a timer of `ms` really takes, given the drift of clocks. */
-  length(choicePoint: number, ms: number): number {
+  drawTimerLength(choicePoint: number, ms: number): number {
     const off = Math.floor((ms * Math.round((this.time?.drift ?? 0) * 1e6)) / 1e6);
     return off === 0 ? ms : this.between(choicePoint, ms - off, ms + off);
   }
 
   /** Under `time`, draws a wait for what may come at any moment, on the scale of the latency or of the timers. */
-  whenever(choicePoint: number): number {
+  drawArbitraryWait(choicePoint: number): number {
     const unit = this.choices.pick(choicePoint, 2) === 0 ? (this.time?.latency ?? 0) : this.longest;
     return this.between(choicePoint, 0, Math.max(2, unit * (1 + this.choices.pick(choicePoint, 2))));
   }
@@ -133,7 +133,7 @@ export class RunClock {
   }
 
   /** Draws how long a crash or a partition lasts: one of the scenario's delays or, as often, a multiple of the longest timer or delay. */
-  outage(choicePoint: number): number {
+  drawOutageLength(choicePoint: number): number {
     const { delays } = this.scenario;
     const drawn = this.choices.pick(choicePoint, delays.length * 2);
     return delays[drawn] ?? (drawn - delays.length + 1) * Math.max(this.longest, ...delays);

@@ -12,11 +12,11 @@ import type { RunClock } from './run-clock.ts';
 import { CRASH, type ReactionRow } from './tables.ts';
 
 /** How soon an internal event happens if the model does not say, in ms. */
-export const SOON = 20;
+export const DEFAULT_EVENT_DELAY_MS = 20;
 
 /** An internal event with numbers in place of names. `settlesPromise` marks the end of a promise. `fault` is the index of its fault, or -1. */
 export interface RunEvent extends Pick<InternalEvent, 'name' | 'what'> {
-  readonly isEnding: boolean;
+  readonly settlesPromise: boolean;
   readonly party: number;
   readonly event: number;
   readonly when: CachedCondition | undefined;
@@ -26,7 +26,7 @@ export interface RunEvent extends Pick<InternalEvent, 'name' | 'what'> {
 
 export const runEventsOf = ({ model, tables, conditions }: CompiledModel): readonly RunEvent[] =>
   model.happenings
-    .map(({ name, party, what, ends, after = SOON, fault = -1 }, index): RunEvent => {
+    .map(({ name, party, what, ends, after = DEFAULT_EVENT_DELAY_MS, fault = -1 }, index): RunEvent => {
       const event = typeof what === 'string' ? CRASH : tables.event(what);
       return {
         name,
@@ -36,7 +36,7 @@ export const runEventsOf = ({ model, tables, conditions }: CompiledModel): reado
         when: conditions.when[index],
         after,
         fault,
-        isEnding: ends !== undefined,
+        settlesPromise: ends !== undefined,
       };
     })
     .sort((a, b) => a.party - b.party);

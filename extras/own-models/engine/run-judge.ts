@@ -11,7 +11,7 @@ import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { RunVerdicts } from '../../../sims/run/observations/run-verdicts.ts';
 import type { CompiledModel } from './compiled.ts';
 import type { CachedClaim, PartyStates } from './conditions.ts';
-import { lateText } from './narration.ts';
+import { missedDeadlineText } from './narration.ts';
 
 /** The progress of a claim: not exercised yet, exercised, or due. A `leadsTo` is due if its first condition has held, and its second has not since. */
 const [NOT_EXERCISED, EXERCISED, DUE] = [0, 1, 2];
@@ -84,15 +84,15 @@ export class RunJudge extends RunVerdicts {
       const due = (this.since[index] ?? 0) + (claim.within ?? Infinity);
       if (this.progress[index] !== DUE || at <= due) continue;
       if (this.violatedAt[claim.propertyIndex] === -1)
-        this.recordViolation(claim, partyStates, due + 1, lateText(claim));
+        this.recordViolation(claim, partyStates, due + 1, missedDeadlineText(claim));
       this.progress[index] = EXERCISED;
     }
   }
 
   /** Gives the final verdicts. `how` says why the run ends: nothing more happens (`quiet`), it is `cut` off, or it is `outside` the model's bounds. */
   end(how: 'quiet' | 'cut' | 'outside', partyStates: PartyStates, at: number, cause: number): void {
-    const { judging, conditions } = this.compiled;
-    const ending = how === 'quiet' ? this.compiled.ending(partyStates) : undefined;
+    const { monitorSetup: judging, conditions } = this.compiled;
+    const ending = how === 'quiet' ? this.compiled.endOfRunLine(partyStates) : undefined;
     if (ending !== undefined) this.checkLine(ending, at, cause);
     if (how === 'cut')
       for (const [propertyIndex, { kind }] of judging.properties.entries())

@@ -10,7 +10,7 @@ type Waiting = readonly [entry: number, cause: number];
 
 export class RunNetwork {
   /** The current partition, with one bit for each party that is cut off from the first. */
-  apart = 0;
+  cutOffParties = 0;
   private readonly tables: ModelTables;
   private readonly partyStates: PartyStates;
   private readonly resend: (...waiting: Waiting) => void;
@@ -31,7 +31,7 @@ export class RunNetwork {
   }
 
   reset(): void {
-    this.apart = 0;
+    this.cutOffParties = 0;
     if (this.links.size > 0) this.links.clear();
     if (this.loads.size > 0) this.loads.clear();
     this.held.length = this.deferred.length = 0;
@@ -60,7 +60,9 @@ export class RunNetwork {
   /** Says whether the receiver is down, or a partition lies between receiver and sender. */
   isBlocked(message: number): boolean {
     const { from, to } = this.tables.messages.at(message);
-    return ((((this.apart >>> from) ^ (this.apart >>> to)) | (this.partyStates[to] as number)) & 1) === 1;
+    return (
+      ((((this.cutOffParties >>> from) ^ (this.cutOffParties >>> to)) | (this.partyStates[to] as number)) & 1) === 1
+    );
   }
 
   hold(entry: number, cause: number): void {
@@ -81,7 +83,7 @@ export class RunNetwork {
   }
 
   /** Queues the deferred entries again that their receivers can take by now. */
-  wake(): void {
+  requeueDeferred(): void {
     if (this.deferred.length === 0) return;
     for (const waiting of this.deferred.splice(0)) if (!this.defers(...waiting)) this.resend(...waiting);
   }

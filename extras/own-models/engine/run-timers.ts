@@ -37,7 +37,7 @@ export class RunTimers {
     const own = this.tables.timers.at(timer);
     const earlier = this.slots[own.slot] ?? [];
     const running = earlier.filter(({ isRunning }) => isRunning);
-    if (running.length > 0) this.tables.startsAgain(own);
+    if (running.length > 0) this.tables.noteStartWhileRunning(own);
     if (!own.stacks) this.stop(own.slot);
     const after = running.filter((each) => each.timer === timer);
     const started = {

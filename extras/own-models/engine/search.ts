@@ -4,13 +4,13 @@
  * allocate nothing for each state or step.
  */
 
-import { installStandIns } from '../../../model/machine/ambient.ts';
+import { wrapClockAndRandom } from '../../../model/machine/ambient.ts';
 import { GrowsWithoutEnd } from '../../../model/system/model.ts';
 import { IntLists } from '../../../properties/int-tables.ts';
 import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import type { Ended } from '../../../sims/model-checker/search/result.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
+import type { SearchEndReason } from '../../../sims/model-checker/search/result.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import { grownIntArray } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { CachedClaim } from './conditions.ts';
 import { KnownSuccessors } from './known-successors.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
@@ -56,14 +56,14 @@ export class GenericSearch {
   /** The first violation of each property, by the property's index. For a `sometimes`, it is the first state in which the condition holds. */
   readonly found = new Map<number, ViolationInSearch>();
   /** For each invariant, the first state from which a step leaves `within` and violates it. */
-  readonly foundOutside = new Map<CachedClaim, number>();
-  ended: Ended = 'complete';
+  readonly violatedBeyondWithin = new Map<CachedClaim, number>();
+  ended: SearchEndReason = 'complete';
   edges = 0;
   changingEdges = 0;
   /** The number of steps that were left out, by `within` or by the network's capacity. */
   cuts = 0;
   /** How many of those the capacity has left out. It is set when the search ends. */
-  full = 0;
+  capacityCuts = 0;
   depth = 0;
   /** The states before this one have been expanded. */
   expanded = 0;
@@ -71,7 +71,7 @@ export class GenericSearch {
   firstEdge: Int32Array = new Int32Array(1024);
   targets: Int32Array = new Int32Array(1024);
   /** For each edge, the number of its step. */
-  labels: Int32Array = new Int32Array(1024);
+  stepOfEdge: Int32Array = new Int32Array(1024);
 
   private readonly options: GenericSearchOptions;
   private parents: Int32Array = new Int32Array(1024);
@@ -104,7 +104,7 @@ export class GenericSearch {
   }
 
   get bytes(): number {
-    const lists = [this.parents, this.firstEdge, this.targets, this.labels];
+    const lists = [this.parents, this.firstEdge, this.targets, this.stepOfEdge];
     return lists.reduce((sum, { byteLength }) => sum + byteLength, this.visited.bytes);
   }
 
@@ -124,7 +124,7 @@ export class GenericSearch {
   }
 
   /** Returns the numbers of the states from the first one to this one. */
-  chain(state: number): readonly number[] {
+  statesOnPathTo(state: number): readonly number[] {
     const chain = [state];
     for (let at = state; at > 0;) {
       at = this.parents[at] as number;
@@ -134,9 +134,9 @@ export class GenericSearch {
   }
 
   /** Runs the search, and yields its progress after each slice of work. Passing `true` to `next` interrupts it. */
-  *run(): Slices<this> {
+  *run(): InterruptibleWork<this> {
     const { space, visited, options } = this;
-    const { full } = space;
+    const { capacityCuts: full } = space;
     const begun = space.start();
     const first = (options.faultFreeFrom ?? options.from ?? begun.state).slice();
     for (const place of indexesIn(begun.violated)) this.recordViolation(place, { state: 0 });
@@ -151,7 +151,8 @@ export class GenericSearch {
       const isBounded = this.expandSome(state, levelEnd);
       const { size } = visited;
       if (size > options.mostStates) this.ended = 'states';
-      else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'violated';
+      else if (this.hasViolationThatCounts && (!isBounded || size > (options.ample?.states ?? size)))
+        this.ended = 'violated';
       else if (batch % SLICE === 0 || rows.length - rowsBeforeSlice >= ROWS_IN_SLICE) {
         rowsBeforeSlice = rows.length;
         const { depth, bytes } = this;
@@ -161,23 +162,23 @@ export class GenericSearch {
       }
       if (this.ended !== 'complete') break;
     }
-    this.full = space.full - full;
+    this.capacityCuts = space.capacityCuts - full;
     return this;
   }
 
-  get isWrong(): boolean {
+  get hasViolationThatCounts(): boolean {
     return (this.violated & (this.options.ample?.among ?? NO_PROPERTIES)) !== NO_PROPERTIES;
   }
 
   /** Expands one batch. Returns false if a system that is known to be wrong grows without end, since its violation is more useful than that error. */
   private expandSome(state: Int32Array, levelEnd: number): boolean {
     /** Each new reaction needs the substitutes for the clock and for chance. Installing them is slow, so it is done once for the batch. */
-    const removeStandIns = installStandIns();
+    const removeStandIns = wrapClockAndRandom();
     try {
       this.expandBatch(state, levelEnd);
       return true;
     } catch (error) {
-      if (error instanceof GrowsWithoutEnd && this.isWrong) return false;
+      if (error instanceof GrowsWithoutEnd && this.hasViolationThatCounts) return false;
       throw error;
     } finally {
       removeStandIns();
@@ -186,7 +187,7 @@ export class GenericSearch {
 
   private makeRoom(successors: number): void {
     if (successors <= this.sources.length) return;
-    this.sources = grown(this.sources, successors);
+    this.sources = grownIntArray(this.sources, successors);
     [this.places, this.numbers] = [new Int32Array(this.sources.length), new Int32Array(this.sources.length)];
   }
 
@@ -201,14 +202,14 @@ export class GenericSearch {
   /** Fills the space with the successors of the next states, and counts the steps that lead to known ones. */
   private collectBatch(state: Int32Array, levelEnd: number): void {
     const { space, visited, known } = this;
-    space.count = 0;
-    while (space.count + (known?.idle ?? 0) < BATCH && this.expanded < levelEnd) {
-      const before = space.count;
+    space.successorCount = 0;
+    while (space.successorCount + (known?.idle ?? 0) < BATCH && this.expanded < levelEnd) {
+      const before = space.successorCount;
       visited.state(this.expanded, state);
       known?.beginAt(state, this.parentOfNext);
       space.expand(state, undefined, known);
-      this.makeRoom(space.count);
-      for (let each = before; each < space.count; each++) this.sources[each] = this.expanded;
+      this.makeRoom(space.successorCount);
+      for (let each = before; each < space.successorCount; each++) this.sources[each] = this.expanded;
       this.expanded++;
     }
     if (known === undefined) return;
@@ -223,7 +224,7 @@ export class GenericSearch {
     const isFaultFree = this.options.faultFreeFrom !== undefined;
     const firstState = this.expanded;
     this.collectBatch(state, levelEnd);
-    const { count, states } = space;
+    const { successorCount: count, states } = space;
     const { sources, places, numbers } = this;
     let changed = 0;
     for (let each = 0; each < count; each++) {
@@ -236,7 +237,7 @@ export class GenericSearch {
     symmetry?.checks.testRows();
     let next = visited.size;
     visited.insertAll(states, places, changed, numbers);
-    if (visited.size > this.parents.length) this.parents = grown(this.parents, visited.size);
+    if (visited.size > this.parents.length) this.parents = grownIntArray(this.parents, visited.size);
     for (let each = 0; each < changed; each++) {
       if (numbers[each] !== next) continue;
       this.parents[next] = sources[places[each] as number] as number;
@@ -256,12 +257,13 @@ export class GenericSearch {
   private noteCut(successor: number): void {
     this.cuts++;
     for (const claim of this.space.violatedOutside(successor))
-      if (!this.foundOutside.has(claim)) this.foundOutside.set(claim, this.sources[successor] as number);
+      if (!this.violatedBeyondWithin.has(claim))
+        this.violatedBeyondWithin.set(claim, this.sources[successor] as number);
   }
 
   /** Says whether the same state was found with a zone that includes this one. Skipping such a state preserves reachability, but not cycles. */
   private isCovered(states: Int32Array, at: number): boolean {
-    const { clocks, zone, width } = this.space;
+    const { clocks, zoneIndex: zone, width } = this.space;
     if (clocks === undefined || this.options.keepsEdges === true) return false;
     for (let slot = 0; slot < width; slot++) if (slot !== zone) this.untimed.add(states[at + slot] as number);
     const [number, own] = [this.untimed.number(), states[at + zone] as number];
@@ -272,18 +274,21 @@ export class GenericSearch {
   }
 
   private keepEdges(firstState: number): void {
-    const { count, results, steps } = this.space;
+    const { successorCount: count, results, steps } = this.space;
     const { edges, sources, expanded } = this;
     if (edges + count > this.targets.length)
-      [this.targets, this.labels] = [grown(this.targets, edges + count), grown(this.labels, edges + count)];
-    if (expanded >= this.firstEdge.length) this.firstEdge = grown(this.firstEdge, expanded + 1);
+      [this.targets, this.stepOfEdge] = [
+        grownIntArray(this.targets, edges + count),
+        grownIntArray(this.stepOfEdge, edges + count),
+      ];
+    if (expanded >= this.firstEdge.length) this.firstEdge = grownIntArray(this.firstEdge, expanded + 1);
     let [each, changed] = [0, 0];
     for (let state = firstState; state < expanded; state++) {
       for (; each < count && sources[each] === state; each++) {
         const result = results[each];
         this.targets[edges + each] =
           result === CHANGED ? (this.numbers[changed++] as number) : result === CUT ? -1 : state;
-        this.labels[edges + each] = (steps[each] as GenericStep).number;
+        this.stepOfEdge[edges + each] = (steps[each] as GenericStep).number;
       }
       this.firstEdge[state + 1] = edges + each;
     }

@@ -16,7 +16,7 @@ import type { CompiledModel } from './compiled.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH, NO_TRACE_LINE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
-import { drawCrashInStep, type RunEvent, runEventsOf, SOON } from './run-events.ts';
+import { DEFAULT_EVENT_DELAY_MS, drawCrashInStep, type RunEvent, runEventsOf } from './run-events.ts';
 import { RunJudge } from './run-judge.ts';
 import { RunNetwork } from './run-network.ts';
 import { RunTimers } from './run-timers.ts';
@@ -88,7 +88,10 @@ export class GenericSimulator implements Simulation {
     this.faults = possible.filter(({ fault }) => fault >= 0);
     this.eventsDue = new Float64Array(this.events.length);
     this.faultCounts = new Int32Array(model.faults.length + 1);
-    const faultChoicePoints = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.choicePoints.length - 1)];
+    const faultChoicePoints = [
+      ...this.faults.map(({ party }) => party * 2),
+      ...network.map(() => this.choicePoints.length - 1),
+    ];
     this.countdowns = new FaultCountdowns(faultChoicePoints, scenario.faults.mishap);
   }
 
@@ -98,21 +101,25 @@ export class GenericSimulator implements Simulation {
     this.begin(choices);
     let isCut = false;
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
-      isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
+      isCut = clock.stepsTaken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
       if (this.tables.model.time !== undefined)
         judge.checkDeadlines(this.packedStates, clock.now, !clock.isInFaultWindow);
-      const before = clock.taken;
+      const before = clock.stepsTaken;
       this.cause = queue.cause[slot] as number;
       this.dispatch(queue.kind[slot] as number, queue.firstArgument[slot] as number);
-      if (clock.taken > before) this.checkAndInjectFaults();
-      this.network.wake();
+      if (clock.stepsTaken > before) this.checkAndInjectFaults();
+      this.network.requeueDeferred();
       this.queueEnabledEvents();
     }
     this.narrator?.stimulus(clock.now, 'end of run');
-    const how = this.isOutside ? 'outside' : isCut && this.compiled.judging.endsInRetries !== true ? 'cut' : 'quiet';
+    const how = this.isOutside
+      ? 'outside'
+      : isCut && this.compiled.monitorSetup.endsInRetries !== true
+        ? 'cut'
+        : 'quiet';
     judge.end(how, this.packedStates, clock.now, this.cause);
-    return { violated: judge.violated, events: clock.taken, quiet: how === 'quiet', hash: judge.hash };
+    return { violated: judge.violated, events: clock.stepsTaken, quiet: how === 'quiet', hash: judge.hash };
   }
 
   partyStates(): readonly PartyState[] {
@@ -134,7 +141,7 @@ export class GenericSimulator implements Simulation {
     this.cause = -1;
     this.isOutside = false;
     this.narrator?.stimulus(0, 'the protocol begins');
-    for (const said of this.compiled.judging.prologue) this.writeLine(tables.lineNumberOf(said));
+    for (const said of this.compiled.monitorSetup.prologue) this.writeLine(tables.lineNumberOf(said));
     if (this.scenario.whereEnabled) this.countdowns.reset(choices);
     /** Without `whereEnabled`, each fault comes at some time or not at all, whether or not it is possible then. */ else
       for (const [index, { party }] of this.faults.entries())
@@ -145,7 +152,7 @@ export class GenericSimulator implements Simulation {
       this.step(party, START, BY_ITSELF);
     }
     this.cause = begun;
-    clock.taken = 0;
+    clock.stepsTaken = 0;
     this.checkAndInjectFaults();
     this.queueEnabledEvents();
   }
@@ -166,7 +173,7 @@ export class GenericSimulator implements Simulation {
       return;
     }
     const hasRoom =
-      (this.faultCounts.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
+      (this.faultCounts.at(-1) as number) < this.tables.model.network.partitions && this.network.cutOffParties === 0;
     if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.shouldInject(faults.length)) this.beginPartition();
   }
 
@@ -176,12 +183,13 @@ export class GenericSimulator implements Simulation {
     for (let index = 0; index < events.length && !this.isOutside; index++) {
       const event = events[index] as RunEvent;
       if (eventsDue[index] !== -1 || !this.canHappen(event)) continue;
-      const { after, party, isEnding } = event;
+      const { after, party, settlesPromise: isEnding } = event;
       const isTimed = this.tables.model.time !== undefined;
       eventsDue[index] = isTimed ? 0 : clock.now + after;
       const wait = isTimed
-        ? clock.whenever(party * 2)
-        : (after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.drawExtraDelay(party * 2);
+        ? clock.drawArbitraryWait(party * 2)
+        : (after > DEFAULT_EVENT_DELAY_MS && clock.drawsClockJump(party * 2, after) ? 0 : after) +
+          clock.drawExtraDelay(party * 2);
       /** A small random delay lets the possible outcomes of a promise race with each other. */
       this.push(wait + (isEnding ? clock.choices.pick(party * 2, 8) : 0), EVENT, index);
     }
@@ -231,7 +239,7 @@ export class GenericSimulator implements Simulation {
   private goDown(party: number, what: RunEvent['what']): void {
     (this.packedStates[party] as number) |= 1;
     this.timers.stopAll(party);
-    if (what === 'crash') this.push(this.clock.outage(party * 2), COMES_BACK, party);
+    if (what === 'crash') this.push(this.clock.drawOutageLength(party * 2), COMES_BACK, party);
   }
 
   private restart(party: number): void {
@@ -252,7 +260,7 @@ export class GenericSimulator implements Simulation {
     const row = crashInStep?.row ?? fullStep;
     this.writeLine(this.compiled.narration.step(row, by, partyStates));
     if (row.isIgnored) return;
-    this.clock.taken++;
+    this.clock.stepsTaken++;
     partyStates[party] = row.next << 1;
     for (const { kind, what } of row.ops) {
       if (kind === SEND) this.send(what);
@@ -295,11 +303,11 @@ export class GenericSimulator implements Simulation {
     const { clock } = this;
     const { party, ms } = this.tables.timers.at(timer);
     const cause = this.isNarrated(party) ? this.cause : this.judge.observationCount - 1;
-    const { due, number } = this.timers.start(timer, clock.now + clock.length(party * 2, ms), cause);
+    const { due, number } = this.timers.start(timer, clock.now + clock.drawTimerLength(party * 2, ms), cause);
     const { capacity } = this.scenario;
     if (capacity !== undefined && this.timers.running(timer) > capacity) this.isOutside = true;
     const wait = Math.max(0, due - clock.now);
-    this.push(clock.overtakes(party * 2, wait) ? clock.drawExtraDelay(party * 2) : wait, TIMER, number, cause);
+    this.push(clock.drawsClockJump(party * 2, wait) ? clock.drawExtraDelay(party * 2) : wait, TIMER, number, cause);
   }
 
   /** Under `timely`, a timer is put off while a message or event is under way. It is also queued again if another timer has to fire first. */
@@ -328,7 +336,7 @@ export class GenericSimulator implements Simulation {
   private send(message: number): void {
     const { from, to } = this.tables.messages.at(message);
     const sent = this.isNarrated(from) ? this.cause : undefined;
-    const transits = this.clock.transits(to * 2 + 1, this.tables.model.network);
+    const transits = this.clock.drawTransitTimes(to * 2 + 1, this.tables.model.network);
     if (transits.length === 0) this.writeLine(this.compiled.narration.networkFault(message, 'lost'));
     for (let copy = 0; copy < transits.length; copy++) {
       if (copy > 0) this.writeLine(this.compiled.narration.networkFault(message, 'repeated'));
@@ -374,7 +382,7 @@ export class GenericSimulator implements Simulation {
     const choicePoint = to * 2 + 1;
     this.step(to, event, BY_MESSAGE);
     if (tables.model.network.redelivers === true && clock.drawsFault(choicePoint, 'duplication'))
-      this.push(clock.outage(choicePoint), ECHO, message, cause);
+      this.push(clock.drawOutageLength(choicePoint), ECHO, message, cause);
   }
 
   /** A duplicate that cannot arrive now is dropped, as if it had never been made. */
@@ -391,22 +399,25 @@ export class GenericSimulator implements Simulation {
     const { clock, partitions } = this;
     const { faults, countedTimers = [] } = this.tables.model;
     const choicePoint = this.choicePoints.length - 1;
-    this.network.apart = partitions[clock.choices.pick(choicePoint, partitions.length)] as number;
+    this.network.cutOffParties = partitions[clock.choices.pick(choicePoint, partitions.length)] as number;
     this.countFault(faults.length, NETWORK_FAULTS.length + faults.length + countedTimers.length);
     this.reportPartition();
-    this.push(clock.outage(choicePoint), HEALS, 0);
+    this.push(clock.drawOutageLength(choicePoint), HEALS, 0);
   }
 
   private heal(): void {
-    this.network.apart = 0;
+    this.network.cutOffParties = 0;
     this.reportPartition();
     this.network.release();
   }
 
   private reportPartition(): void {
-    this.narrator?.stimulus(this.clock.now, this.network.apart === 0 ? 'the partition heals' : 'a partition begins');
+    this.narrator?.stimulus(
+      this.clock.now,
+      this.network.cutOffParties === 0 ? 'the partition heals' : 'a partition begins',
+    );
     this.cause = -1;
-    this.writeLine(this.compiled.narration.partition(this.network.apart));
+    this.writeLine(this.compiled.narration.partition(this.network.cutOffParties));
   }
 
   private countFault(budget: number, counter: number): void {

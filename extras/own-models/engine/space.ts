@@ -8,17 +8,17 @@
  */
 import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import { NO_PROPERTIES, type PropertySet, propertySet } from '../../../properties/property-set.ts';
-import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
+import { grownIntArray } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { CompiledModel } from './compiled.ts';
 import { type CachedClaim, Conditions, type PartyStates } from './conditions.ts';
-import { EMPTY, type Inbox, Inboxes, KEEPS } from './inboxes.ts';
+import { EMPTY, type Inbox, Inboxes, KEEPS_INBOX } from './inboxes.ts';
 import { Monitors } from './monitors.ts';
-import { type Listing, type Move, type MoveOutcome, Moves } from './moves.ts';
-import { BY_ITSELF, BY_MESSAGE, lateText, NO_TRACE_LINE } from './narration.ts';
+import { type Move, type MoveListing, type MoveOutcome, Moves } from './moves.ts';
+import { BY_ITSELF, BY_MESSAGE, missedDeadlineText, NO_TRACE_LINE } from './narration.ts';
 import { Nodes, STOPPED, UP } from './nodes.ts';
 import type { GenericStep } from './steps.ts';
 import { Symmetry } from './symmetry.ts';
-import { CALL, type ModelTables, type Op, type ReactionRow, SAY, SEND, START } from './tables.ts';
+import { CALL, type ModelTables, type Op, type ReactionRow, SEND, START, WRITE_LINE } from './tables.ts';
 import { Clocks } from './time/clocks.ts';
 
 export interface SpaceOptions {
@@ -33,7 +33,7 @@ export interface SpaceOptions {
 }
 
 /** Returns the options under which a saved schedule was found. */
-export const optionsOf = ({ isExact, capacity }: Readonly<Record<string, unknown>>): SpaceOptions => ({
+export const spaceOptionsOfSaved = ({ isExact, capacity }: Readonly<Record<string, unknown>>): SpaceOptions => ({
   isExact: isExact === true,
   symmetry: false,
   capacity: Number.isInteger(capacity) ? Number(capacity) : undefined,
@@ -52,14 +52,14 @@ export interface StepListener {
 /** Lets a search do without the successors that it does not need. */
 export interface StepFilter {
   leavesOut(state: Int32Array, move: Move, outcome: MoveOutcome): boolean;
-  leavesOutAll(listing: Listing): boolean;
+  leavesOutAll(listing: MoveListing): boolean;
 }
 
 export class Space {
   readonly compiled: CompiledModel;
   readonly isExact: boolean;
   /** True if a message may be lost without a step: it just never arrives. */
-  readonly impliesLoss: boolean;
+  readonly losesWithoutStep: boolean;
   readonly width: number;
   readonly nodes: Nodes;
   readonly inboxes: Inboxes;
@@ -67,7 +67,7 @@ export class Space {
   readonly conditions: Conditions;
   readonly symmetry: Symmetry | undefined;
   /** The number of successors that `expand` has added. The four buffers below have an entry for each. */
-  count = 0;
+  successorCount = 0;
   states: Int32Array;
   readonly steps: GenericStep[] = [];
   readonly results: number[] = [];
@@ -76,17 +76,17 @@ export class Space {
   exercised = NO_PROPERTIES;
   unjudged = NO_PROPERTIES;
   /** The number of steps that were cut for lack of room in the network. */
-  full = 0;
+  capacityCuts = 0;
   /** The number of messages that a lossy network has dropped for lack of room. */
   dropped = 0;
   /** Under `time`, a timer that fires faster than its messages can arrive, so that one of them found no room. A larger capacity is then needed. */
-  stalled: GenericStep | undefined;
+  timerOutrunningNetwork: GenericStep | undefined;
   /** While this is set, neither `within` nor the capacity cuts a step. */
   ignoresBounds = false;
   readonly capacity: number;
   readonly clocks: Clocks | undefined;
   /** The index of the clock zone in a state, or -1. */
-  readonly zone: number;
+  readonly zoneIndex: number;
   listener: StepListener | undefined;
 
   private readonly tables: ModelTables;
@@ -99,7 +99,7 @@ export class Space {
   private readonly memory: number;
   private readonly partitions: readonly number[];
   /** True if equal messages are counted, up to the capacity of the network. */
-  readonly isBounded: boolean;
+  readonly countsEqualMessages: boolean;
   private readonly effects = new Set<JointVerdict>();
   /** For each successor, whether `within` has cut it. */
   private readonly isOutside: boolean[] = [];
@@ -115,7 +115,7 @@ export class Space {
     compiled: CompiledModel,
     { isExact: isAsked, symmetry, capacity = compiled.model.network.capacity }: SpaceOptions,
   ) {
-    const { tables, model, judging } = compiled;
+    const { tables, model, monitorSetup: judging } = compiled;
     const { order, loses, repeats, timely, partitions } = model.network;
     const { time } = model;
     const isExact = isAsked || timely || time !== undefined;
@@ -124,8 +124,8 @@ export class Space {
     this.compiled = compiled;
     this.tables = tables;
     this.isExact = isExact;
-    this.impliesLoss = loses && order === 'none' && !isExact;
-    this.isBounded = !isSet;
+    this.losesWithoutStep = loses && order === 'none' && !isExact;
+    this.countsEqualMessages = !isSet;
     this.parties = model.parties.length;
     this.nodes = new Nodes(tables);
     this.inboxes = new Inboxes(tables, isSet, capacity);
@@ -133,7 +133,7 @@ export class Space {
     let width = 2 * this.parties;
     this.budgets = model.faults.map(({ times }) => (times === undefined ? -1 : width++));
     this.splits = isExact && partitions > 0 ? width++ : -1;
-    this.zone = time === undefined ? -1 : width++;
+    this.zoneIndex = time === undefined ? -1 : width++;
     this.memory = width;
     this.width = width + this.monitors.width;
     const isSymmetric = symmetry && model.symmetric.length > 0 && time === undefined;
@@ -160,15 +160,15 @@ export class Space {
   }
 
   /** True if the capacity has cut a step or dropped a message. */
-  get isFull(): boolean {
-    return this.full + this.dropped > 0;
+  get hasHitCapacity(): boolean {
+    return this.capacityCuts + this.dropped > 0;
   }
 
   /** Returns the first state, and what the monitors find violated in it. */
   start(): { readonly state: Int32Array; readonly violated: PropertySet } {
-    this.count = 0;
+    this.successorCount = 0;
     const at = this.beginSuccessor(new Int32Array(this.width));
-    for (const said of this.compiled.judging.prologue) this.writeLine(at, this.tables.lineNumberOf(said));
+    for (const said of this.compiled.monitorSetup.prologue) this.writeLine(at, this.tables.lineNumberOf(said));
     for (let party = 0; party < this.tables.actors.length; party++)
       this.apply(at, party, this.moves.call(party, this.states[at + party] as number, START), BY_ITSELF);
     this.advance(at, undefined, undefined);
@@ -194,8 +194,8 @@ export class Space {
   }
 
   /** Returns what the monitors would conclude if a run ended in this state. */
-  ending(state: Int32Array): JointVerdict | undefined {
-    const line = this.compiled.ending(this.partyStatesOf(state));
+  verdictIfRunEnds(state: Int32Array): JointVerdict | undefined {
+    const line = this.compiled.endOfRunLine(this.partyStatesOf(state));
     return line === undefined ? undefined : this.monitors.step(state.slice(), this.memory, line);
   }
 
@@ -206,7 +206,7 @@ export class Space {
   ): { readonly sent: readonly number[]; readonly rows: readonly ReactionRow[]; readonly isBlocked: boolean } {
     const [sent, rows]: [number[], ReactionRow[]] = [[], []];
     this.listener = { line: () => {}, sent: (message) => void sent.push(message), took: (row) => void rows.push(row) };
-    this.count = 0;
+    this.successorCount = 0;
     this.expand(state, step);
     this.listener = undefined;
     return { sent, rows, isBlocked: this.isWaiting };
@@ -236,11 +236,11 @@ export class Space {
   private expandDeadlines(state: Int32Array, only: GenericStep | undefined, clocks: Clocks): void {
     for (const index of clocks.deadlines) {
       const step = this.moves.steps.of('late', index, -1);
-      if ((only !== undefined && step !== only) || !clocks.allows(state[this.zone] as number, step)) continue;
+      if ((only !== undefined && step !== only) || !clocks.allows(state[this.zoneIndex] as number, step)) continue;
       const at = this.beginSuccessor(state);
       const claim = this.conditions.claims[index] as CachedClaim;
       this.broken = propertySet([claim.propertyIndex]);
-      this.listener?.line(this.compiled.narration.violation(claim, this.now, lateText(claim)), undefined);
+      this.listener?.line(this.compiled.narration.violation(claim, this.now, missedDeadlineText(claim)), undefined);
       this.finishSuccessor(at, step);
     }
   }
@@ -266,7 +266,7 @@ export class Space {
         if (which !== 'all' && (step.kind === 'timer' && step.isStart !== true) !== (which === 'timers')) continue;
         if (isSplit && from >= 0 && nodes.at(from, state[from] as number).side !== nodes.at(party, node).side) continue;
         if (this.isSpent(state, fault) || (when !== undefined && !when.holds(this.now))) continue;
-        if (this.clocks?.allows(state[this.zone] as number, step) === false) continue;
+        if (this.clocks?.allows(state[this.zoneIndex] as number, step) === false) continue;
         if (move.outcome === undefined) move.outcome = move.compute();
         const { outcome } = move;
         if (outcome === null) continue;
@@ -274,7 +274,7 @@ export class Space {
         if ((only === undefined || step === only) && filter?.leavesOut(state, move, outcome) !== true)
           this.take(state, move);
         if (outcome.before === undefined) continue;
-        for (const torn of moves.tornOf(move, outcome))
+        for (const torn of moves.withCrashInside(move, outcome))
           if (!this.isSpent(state, torn.fault) && (only === undefined || torn.step === only)) this.take(state, torn);
       }
     }
@@ -289,12 +289,12 @@ export class Space {
   private take(state: Int32Array, { step, fault, outcome, by, message, change }: Move): void {
     const at = this.beginSuccessor(state);
     const inbox = this.parties + step.party;
-    if (change !== KEEPS) this.states[at + inbox] = this.inboxes.after(state[inbox] as number, message, change);
+    if (change !== KEEPS_INBOX) this.states[at + inbox] = this.inboxes.after(state[inbox] as number, message, change);
     if (fault >= 0 && this.nodes.at(step.party, (outcome as MoveOutcome).node).status === STOPPED)
       this.states[at + inbox] = EMPTY;
     const budget = fault < 0 ? -1 : (this.budgets[fault] as number);
     if (budget >= 0) (this.states[at + budget] as number)++;
-    const { kind, what } = step.base ?? step;
+    const { kind, what } = step.interruptedStep ?? step;
     if (kind === 'repeat' || kind === 'lose')
       this.listener?.line(this.compiled.narration.networkFault(what, kind === 'lose' ? 'lost' : 'repeated'), undefined);
     this.apply(at, step.party, outcome as MoveOutcome, by);
@@ -303,9 +303,10 @@ export class Space {
 
   /** Sets the clock zone of a successor. */
   private advance(at: number, step: GenericStep | undefined, row: ReactionRow | undefined): void {
-    const { clocks, states, zone } = this;
+    const { clocks, states, zoneIndex: zone } = this;
     if (clocks === undefined) return;
-    if (this.hasFoundQueueFull && step?.kind === 'timer' && clocks.outruns(step.what, this.capacity)) this.stalled ??= step;
+    if (this.hasFoundQueueFull && step?.kind === 'timer' && clocks.firesWithinOneLatency(step.what, this.capacity))
+      this.timerOutrunningNetwork ??= step;
     states[at + zone] = clocks.after(
       states[at + zone] as number,
       step,
@@ -319,8 +320,8 @@ export class Space {
   /** Begins a successor as a copy of the state, and returns its offset. */
   private beginSuccessor(state: Int32Array): number {
     const { width } = this;
-    const at = this.count * width;
-    if (at + width > this.states.length) this.states = grown(this.states, at + width);
+    const at = this.successorCount * width;
+    if (at + width > this.states.length) this.states = grownIntArray(this.states, at + width);
     const { states } = this;
     for (let slot = 0; slot < width; slot++) states[at + slot] = state[slot] as number;
     this.source = state;
@@ -331,17 +332,17 @@ export class Space {
 
   private finishSuccessor(at: number, step: GenericStep, row?: ReactionRow): void {
     this.advance(at, step, row);
-    const { states, source, width, count } = this;
+    const { states, source, width, successorCount: count } = this;
     let same = 0;
     while (same < width && states[at + same] === source[same]) same++;
-    if (this.isWaiting) this.full++;
+    if (this.isWaiting) this.capacityCuts++;
     const within = this.ignoresBounds ? undefined : this.conditions.within;
     const isCut = this.isWaiting || (same < width && within?.holds(this.partyStatesOf(states, at)) === false);
     if (within !== undefined) this.isOutside[count] = isCut && !this.isWaiting;
     this.steps[count] = step;
     this.results[count] = isCut ? CUT : same === width ? SAME : CHANGED;
-    if (this.monitors.width > 0 || this.zone >= 0) this.violated[count] = isCut ? NO_PROPERTIES : this.broken;
-    this.count = count + 1;
+    if (this.monitors.width > 0 || this.zoneIndex >= 0) this.violated[count] = isCut ? NO_PROPERTIES : this.broken;
+    this.successorCount = count + 1;
   }
 
   private apply(at: number, party: number, { row, node, ops, equalTimers }: MoveOutcome, by: number): void {
@@ -354,7 +355,7 @@ export class Space {
     }
     for (let index = 0; index < ops.length; index++) {
       const op = ops[index] as Op;
-      if (op.kind === SAY) this.writeLine(at, op.what);
+      if (op.kind === WRITE_LINE) this.writeLine(at, op.what);
       else if (op.kind === SEND || op.kind === CALL) {
         const { to, event } = this.tables.messages.at(op.what);
         const receiver = states[at + to] as number;
@@ -372,7 +373,7 @@ export class Space {
     if (status === STOPPED) return;
     const field = this.parties + to;
     const inbox = states[at + field] as number;
-    const isLimited = this.isBounded && !this.ignoresBounds;
+    const isLimited = this.countsEqualMessages && !this.ignoresBounds;
     if (!isLimited || !inboxes.isFull(this.source[field] as number, message) || !inboxes.isFull(inbox, message)) {
       states[at + field] = inboxes.withMessage(inbox, message);
       return;
@@ -380,7 +381,7 @@ export class Space {
     const { order, loses } = this.tables.model.network;
     if (order === 'fifo' || !loses) this.isWaiting = true;
     else this.dropped++;
-    this.hasFoundQueueFull ||= this.clocks?.isTravelling(this.source[this.zone] as number, message) === true;
+    this.hasFoundQueueFull ||= this.clocks?.isTravelling(this.source[this.zoneIndex] as number, message) === true;
   }
 
   private writeLine(at: number, line: number): void {

@@ -2,7 +2,7 @@
  * Interns the steps of a model, such as "deliver VOTE from worker 1 to head". A step is the same object in every state, so the search labels its
  * edges with step numbers, and fairness compares steps by identity. Failure files store the names, so their wording must not change.
  */
-import { eventText, sealed } from '../../../model/system/data.ts';
+import { eventText, frozenDataCopy } from '../../../model/system/data.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import { sidesText } from './narration.ts';
 import { type ModelTables, Numbered } from './tables.ts';
@@ -21,7 +21,7 @@ export interface GenericStep {
   /** A fault never has to happen. */
   readonly isFault: boolean;
   /** For the kind `torn`, the step inside which the party crashes. */
-  readonly base?: GenericStep;
+  readonly interruptedStep?: GenericStep;
   /** True for a party's start, which is a timer only so that a crash can fall inside it. The option `timely` does not hold it back. */
   readonly isStart?: boolean;
   /** If the step settles a promise that a machine has invoked, this names the promise. */
@@ -68,7 +68,15 @@ export class StepCatalog {
   torn(base: GenericStep, fault: string, index: number): GenericStep {
     const name = `${base.name}, and a ${fault} inside it (${index + 1})`;
     const number = this.numbered.all.length;
-    const step: GenericStep = { number, kind: 'torn', what: index, party: base.party, name, isFault: true, base };
+    const step: GenericStep = {
+      number,
+      kind: 'torn',
+      what: index,
+      party: base.party,
+      name,
+      isFault: true,
+      interruptedStep: base,
+    };
     return this.at(this.numbered.number(`${base.number} ${name}`, () => step));
   }
 
@@ -77,7 +85,7 @@ export class StepCatalog {
     const { events, messages } = this.tables;
     if (kind !== 'deliver' && kind !== 'repeat' && kind !== 'lose') return name;
     const event = events.at(messages.at(what).event);
-    return name.replace(eventText(event), () => eventText(sealed(event)));
+    return name.replace(eventText(event), () => eventText(frozenDataCopy(event)));
   }
 
   private nameOf(kind: Kind, what: number): string {

@@ -6,13 +6,13 @@
  * A *question* is one input of a condition. The ops ARM and DISARM start and cancel a timer. A *deferral* is one decision on whether a party lets a
  * message wait.
  */
-import { dataText, eventText, renamed } from '../../../model/system/data.ts';
+import { dataText, eventText, withPartiesRenamed } from '../../../model/system/data.ts';
 import { type InternalEvent, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
 import type { CachedCondition, PartyStates } from './conditions.ts';
 import { Questions } from './questions.ts';
 import { RenamedAnswers } from './renamed-answers.ts';
 import type { Swap } from './renaming.ts';
-import { ARM, CALL, DISARM, type ModelTables, type Op, type ReactionRow, SAY, START } from './tables.ts';
+import { ARM, CALL, DISARM, type ModelTables, type Op, type ReactionRow, START, WRITE_LINE } from './tables.ts';
 
 type Effect = Pick<ReactionRow, 'next' | 'ops'>;
 type Deferral = ModelTables['deferrals'][number];
@@ -84,7 +84,7 @@ export class SymmetryChecks {
     if (image.isIgnored !== row.isIgnored || image.next !== expected.next || !haveSameOutputs(image, expected)) {
       const unobserved = ({ next, ops }: Effect): Effect => ({
         next,
-        ops: ops.filter((op) => !tables.tellsObserver(op)),
+        ops: ops.filter((op) => !tables.isCallToObserver(op)),
       });
       const isAlike = image.isIgnored === row.isIgnored && image.next === expected.next;
       if (tables.isObserver(party))
@@ -119,7 +119,7 @@ export class SymmetryChecks {
     const { happenings } = this.tables.model;
     const { names } = swap;
     for (const { name, party, what, when, fault } of happenings) {
-      const image = dataText(renamed(what, names));
+      const image = dataText(withPartiesRenamed(what, names));
       const isImage = (other: InternalEvent): boolean =>
         other.party === (names.get(party) ?? party) &&
         other.when === when &&
@@ -147,8 +147,8 @@ function haveSameOutputs(first: Effect, second: Effect): boolean {
   if (first.ops.length + second.ops.length === 0) return true;
   const codesOf = ({ ops }: Effect): readonly number[] =>
     ops
-      .filter(({ kind }) => kind !== SAY)
-      .map(({ kind, what }) => what * SAY + kind)
+      .filter(({ kind }) => kind !== WRITE_LINE)
+      .map(({ kind, what }) => what * WRITE_LINE + kind)
       .sort((a, b) => a - b);
   const [ours, theirs] = [codesOf(first), codesOf(second)];
   return ours.length === theirs.length && ours.every((code, index) => code === theirs[index]);
@@ -161,7 +161,7 @@ function sequenceText({ messages, timers, model }: ModelTables, { next, ops }: E
     return model.network.order === 'fifo' ? messages.at(what).to : what;
   };
   const queued = ops
-    .filter(({ kind }) => kind !== SAY)
+    .filter(({ kind }) => kind !== WRITE_LINE)
     .sort((a, b) => queueOf(a) - queueOf(b) || Number(a.kind === CALL) - Number(b.kind === CALL));
   return `${next}: ${queued.map(({ kind, what }) => `${kind} ${what}`)}`;
 }

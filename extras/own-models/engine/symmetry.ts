@@ -3,10 +3,10 @@
  * are sorted by a hash key. Sorting swaps neighbours, which also renames the ids inside contexts and messages. Equal keys only cost some reduction,
  * and never soundness. `sort` runs for every successor, so allocate nothing there.
  */
-import { dataText, renamed } from '../../../model/system/data.ts';
+import { dataText, withPartiesRenamed } from '../../../model/system/data.ts';
 import type { SymmetryUnit } from '../../../model/system/model.ts';
 import { ABSENT, Memo } from '../../../properties/int-tables.ts';
-import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
+import { grownIntArray } from '../../../sims/model-checker/state/int-arrays.ts';
 import { hashOf } from '../../../sims/run/observations/observation-ids.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
@@ -42,7 +42,7 @@ class MarkRows {
 
   set(number: number, marks: Marks): void {
     const at = number * this.width;
-    if (at + this.width > this.data.length) this.data = grown(this.data, at + this.width);
+    if (at + this.width > this.data.length) this.data = grownIntArray(this.data, at + this.width);
     this.data.set([1, ...marks], at);
   }
 }
@@ -171,7 +171,7 @@ export class Symmetry {
     const { state, timers, status, side } = this.nodes.at(party, node);
     const textOfState = (mask: Names): string => {
       const key = tables.parties[party]?.behaviour.key(renamedState(tables, party, state, mask));
-      return `${renamed(tables.idOf(party), mask)} ${key}`;
+      return `${withPartiesRenamed(tables.idOf(party), mask)} ${key}`;
     };
     const marks = this.summed([
       this.marksOf(STATE, party, state, textOfState),
@@ -189,7 +189,7 @@ export class Symmetry {
   }
 
   private textOfEvent(party: number, event: number): (mask: Names) => string {
-    return (mask) => dataText(renamed([this.tables.idOf(party), this.tables.events.at(event)], mask));
+    return (mask) => dataText(withPartiesRenamed([this.tables.idOf(party), this.tables.events.at(event)], mask));
   }
 
   private marksOf(kind: number, party: number, value: number, textOf: (mask: Names) => string): Marks {

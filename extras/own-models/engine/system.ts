@@ -21,11 +21,11 @@ import type { Counters } from '../../../sims/run/counters.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { keepInThread } from '../../../sims/run/systems/in-thread.ts';
 import type { SystemKind } from '../../../sims/run/systems/kind.ts';
-import { PlainSystem } from '../../../sims/run/systems/plain-system.ts';
+import { SystemWithDefaults } from '../../../sims/run/systems/plain-system.ts';
 import type { CampaignFault, System } from '../../../sims/system.ts';
 import { CompiledModel } from './compiled.ts';
 import { campaignFaults } from './faults.ts';
-import type { Judging } from './judging.ts';
+import type { MonitorSetup } from './monitor-setup.ts';
 import { type GenericScenario, genericScenarioSchema } from './scenario.ts';
 import { GenericSearch } from './search.ts';
 import { GenericSimulator } from './simulator.ts';
@@ -33,7 +33,7 @@ import { Space } from './space.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-failure', version: 1 } as const;
 
-export const NO_MONITORS: Judging = {
+export const NO_MONITORS: MonitorSetup = {
   properties: [],
   judgement: monitorSettingsFor(REFERENCE_SWITCHES),
   children: [],
@@ -49,7 +49,7 @@ export interface GenericSource {
   readonly model: Model;
   /** The user's definition, if the model was made by `defineSystem`. */
   readonly definition?: SystemDefinition;
-  readonly judging?: Judging;
+  readonly judging?: MonitorSetup;
   /** Further fields for the failure file of a search, which a replay needs to make this system again. */
   readonly stored?: object;
 }
@@ -71,7 +71,10 @@ function withOrderIfItMatters(model: Model): Model {
   return model;
 }
 
-export class GenericSystem extends PlainSystem<object, GenericScenario> implements System<object, GenericScenario> {
+export class GenericSystem
+  extends SystemWithDefaults<object, GenericScenario>
+  implements System<object, GenericScenario>
+{
   readonly name: string;
   readonly sent: { readonly name: string; readonly digest: string };
   readonly replayedUnder: string;
@@ -97,20 +100,20 @@ export class GenericSystem extends PlainSystem<object, GenericScenario> implemen
   }
 
   /** If the error is `OrderMatters`, returns the same system with the order of Sets and keys kept. Any other error is thrown on. */
-  inOrderAfter(error: unknown): GenericSystem {
-    const { model, judging } = this.compiled;
+  keepingOrderOrRethrow(error: unknown): GenericSystem {
+    const { model, monitorSetup: judging } = this.compiled;
     if (!(error instanceof OrderMatters) || model.remade === undefined) throw error;
     return new GenericSystem({ ...this.sent, model: model.remade(true), judging, stored: this.stored });
   }
 
   /** Returns why a violation of a monitor's property does not count, or undefined if it does. */
   excuse(property: Property): string | undefined {
-    const { judging } = this.compiled;
+    const { monitorSetup: judging } = this.compiled;
     return judging.properties.includes(property) ? judging.excuse?.(property) : undefined;
   }
 
   unjudged(property: Property, by: 'search' | 'simulation'): string | undefined {
-    const { judging } = this.compiled;
+    const { monitorSetup: judging } = this.compiled;
     return judging.properties.includes(property) ? judging.unjudged?.(property, by) : undefined;
   }
 
@@ -123,7 +126,7 @@ export class GenericSystem extends PlainSystem<object, GenericScenario> implemen
   }
 
   /** Says whether a violation that a search finds counts against the system. */
-  counts(property: Property): boolean {
+  countsViolationOf(property: Property): boolean {
     return this.isRequired(property) && this.unjudged(property, 'search') === undefined;
   }
 

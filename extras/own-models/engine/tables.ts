@@ -21,7 +21,7 @@ import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 export const [START, CRASH, RESTART] = [0, 1, 2];
 
 /** The kinds of output: send a message, call a party within the same step, start a timer, cancel it, and write a line of the trace. */
-export const [SEND, CALL, ARM, DISARM, SAY] = [0, 1, 2, 3, 4];
+export const [SEND, CALL, ARM, DISARM, WRITE_LINE] = [0, 1, 2, 3, 4];
 
 /** An output. `what` is a message for SEND and CALL, a timer for ARM and DISARM, and a trace line for WRITE_LINE. */
 export interface Op {
@@ -42,13 +42,13 @@ export interface ReactionRow {
   readonly isIgnored: boolean;
   readonly ops: readonly Op[];
   /** The timers that count from this step, even if they ran before. */
-  readonly restarts: readonly number[];
+  readonly restartedTimers: readonly number[];
   /** Pairs of timers that the step starts, of which the first is shorter. */
   readonly order: readonly Pair[];
   /** True if the machine ends with an error, which stops its timers. */
   readonly fails: boolean;
   /** The invoked promises that the step gives up. */
-  readonly abandons: readonly string[];
+  readonly abandonedPromises: readonly string[];
   /** What may be left of the step if the party crashes inside it. These rows have negative numbers. */
   readonly torn: readonly ReactionRow[];
   /** True for such a remainder if nothing of the step is left. */
@@ -155,7 +155,7 @@ export class ModelTables {
     return party >= this.actors.length;
   }
 
-  tellsObserver({ kind, what }: Op): boolean {
+  isCallToObserver({ kind, what }: Op): boolean {
     return kind === CALL && this.isObserver(this.messages.at(what).to);
   }
 
@@ -209,7 +209,7 @@ export class ModelTables {
   }
 
   /** Must be called when a timer is started while it runs. It refuses a model that also cancels that timer. */
-  startsAgain(timer: NumberedTimer): void {
+  noteStartWhileRunning(timer: NumberedTimer): void {
     if (!timer.stacks) return;
     this.doubled.add(timer.slot);
     this.refuseCancelOfDoubled(timer);
@@ -271,9 +271,9 @@ export class ModelTables {
       next,
       isIgnored: reaction === undefined,
       ops,
-      restarts,
+      restartedTimers: restarts,
       order,
-      abandons,
+      abandonedPromises: abandons,
       torn,
       fails: reaction?.fails === true,
       leavesNoTrace: reaction?.leavesNoTrace === true,
@@ -281,7 +281,7 @@ export class ModelTables {
   }
 
   /** Computes a row's `restartedTimers` and `order` from its outputs. */
-  private startedBy(ops: readonly Op[]): readonly [ReactionRow['restarts'], ReactionRow['order']] {
+  private startedBy(ops: readonly Op[]): readonly [ReactionRow['restartedTimers'], ReactionRow['order']] {
     const timer = (number: number): NumberedTimer => this.timers.at(number);
     const started = [...new Set(ops.flatMap(({ kind, what }) => (kind === ARM ? what : [])))];
     const stopped = ops.flatMap(({ kind, what }) => (kind === DISARM ? timer(what).slot : []));
@@ -325,7 +325,7 @@ export class ModelTables {
       }
       case 'observe': {
         const { type: _, ...said } = output;
-        return { kind: SAY, what: this.lineNumberOf(said) };
+        return { kind: WRITE_LINE, what: this.lineNumberOf(said) };
       }
     }
   }

@@ -7,8 +7,8 @@
  * must be called after the runs.
  */
 
-import { isHandledBy } from '../../../model/machine/handlers.ts';
-import { type IdleHandler, type Model, SystemRefused } from '../../../model/system/model.ts';
+import { handlerMatchesEvent } from '../../../model/machine/handlers.ts';
+import { type Model, SystemRefused, type UntriggeredHandler } from '../../../model/system/model.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { CompiledModel } from './compiled.ts';
@@ -20,7 +20,7 @@ export interface Unreached {
   /** The texts of the mistakes that keep a handler from ever being checked. They make the run inconclusive. */
   readonly unchecked: readonly string[];
   /** The handlers that have those mistakes. */
-  readonly mistaken: readonly IdleHandler[];
+  readonly mistaken: readonly UntriggeredHandler[];
   readonly warnings: readonly Remark[];
 }
 
@@ -28,7 +28,7 @@ export interface Unreached {
 const PROBE = { runs: 40, maximumEvents: 200 };
 const MOST_NAMED = 6;
 
-const keyOf = ({ role, name }: IdleHandler): string => `${role} ${name}`;
+const keyOf = ({ role, name }: UntriggeredHandler): string => `${role} ${name}`;
 
 /** Returns the keys of the handlers that are still idle after some runs of a model. */
 function idleAfterRuns(model: Model): readonly string[] {
@@ -45,8 +45,11 @@ function idleAfterRuns(model: Model): readonly string[] {
 }
 
 /** Maps each handler that one more fault reaches to that fault, as the author would write it. */
-function faultsReaching(model: Model, handlers: readonly IdleHandler[]): ReadonlyMap<IdleHandler, string> {
-  const faults = new Map<IdleHandler, string>();
+function faultsReaching(
+  model: Model,
+  handlers: readonly UntriggeredHandler[],
+): ReadonlyMap<UntriggeredHandler, string> {
+  const faults = new Map<UntriggeredHandler, string>();
   for (const variant of model.withFurtherFaults?.() ?? []) {
     const left = handlers.filter((each) => !faults.has(each));
     const harsher = left.length === 0 ? undefined : variant.model();
@@ -57,7 +60,7 @@ function faultsReaching(model: Model, handlers: readonly IdleHandler[]): Readonl
   return faults;
 }
 
-function warningOf(handlers: readonly IdleHandler[], fault: string | undefined): Remark {
+function warningOf(handlers: readonly UntriggeredHandler[], fault: string | undefined): Remark {
   const names = handlers.slice(0, MOST_NAMED).map(keyOf).join(', ');
   const more = handlers.length > MOST_NAMED ? ` and ${handlers.length - MOST_NAMED} more` : '';
   const advice =
@@ -69,8 +72,8 @@ function warningOf(handlers: readonly IdleHandler[], fault: string | undefined):
 export function unreachedIn({ model, tables }: CompiledModel): Unreached {
   const idle = model.idleHandlers?.() ?? [];
   /** A computed action may send an event that the machine's definition does not show. The handler is then no mistake. */
-  const hasOccurred = ({ event }: IdleHandler): boolean =>
-    tables.events.all.some(({ type }) => isHandledBy(event, type));
+  const hasOccurred = ({ event }: UntriggeredHandler): boolean =>
+    tables.events.all.some(({ type }) => handlerMatchesEvent(event, type));
   const mistaken = idle.filter((each) => each.mistake !== undefined && !hasOccurred(each));
   const others = idle.filter((each) => !mistaken.includes(each));
   const faults = faultsReaching(model, others);

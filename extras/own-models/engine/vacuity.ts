@@ -10,8 +10,8 @@ import { dataText } from '../../../model/system/data.ts';
 import type { ModelProperty, PartyView } from '../../../model/system/model.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { MadeUp } from '../system/made-up.ts';
-import { walkerOf } from '../system/made-up-events.ts';
-import { unbundled } from '../system/observed-events.ts';
+import { randomObserverTrial } from '../system/made-up-events.ts';
+import { eventsInBundle } from '../system/observed-events.ts';
 import type { Observer } from '../system/observer.ts';
 import { CRASH, type ModelTables } from './tables.ts';
 
@@ -32,11 +32,11 @@ function remembered<Value>(answers: Map<string, unknown>, question: string, answ
 }
 
 /** Says whether one of `count` tries succeeds. The caller supplies this function, since stopping an author's endless loop needs a real clock. */
-export type Tries<Given = number> = (count: number, succeeds: (given: Given) => boolean) => boolean;
+export type TrialRunner<Given = number> = (count: number, succeeds: (given: Given) => boolean) => boolean;
 
 /** Gives each try its own seeded `MadeUp`. Huge numbers come only in the second half, since a loop up to one of them never ends. */
 const withMadeUp =
-  (tries: Tries, literals: readonly unknown[]): Tries<MadeUp> =>
+  (tries: TrialRunner, literals: readonly unknown[]): TrialRunner<MadeUp> =>
   (count, succeeds) =>
     tries(count, (index) => {
       const choices = new SeededChoices(`made-up state ${index}`);
@@ -52,7 +52,7 @@ class PropertyProbe {
   private readonly tables: ModelTables;
   private readonly known = new Map<string, unknown>();
 
-  constructor(tables: ModelTables, { holds }: ModelProperty, tryMadeUp: Tries<MadeUp>) {
+  constructor(tables: ModelTables, { holds }: ModelProperty, tryMadeUp: TrialRunner<MadeUp>) {
     this.tables = tables;
     this.reads = tables.actors.map(() => new Set());
     const isFalseIn = (madeUp: MadeUp): boolean => {
@@ -113,7 +113,7 @@ class PropertyProbe {
     const flipped = (real: boolean): boolean => !real;
     const otherValue = (real: unknown): unknown => valueAt(madeUp.oneOf(this.pathsOf(party)).split('.'), real);
     const fieldOf = (fields: PartyView['context'], field: string | symbol): unknown =>
-      typeof field === 'symbol' ? undefined : answer(field, '', fields[field], (real) => madeUp.like(real));
+      typeof field === 'symbol' ? undefined : answer(field, '', fields[field], (real) => madeUp.variationOf(real));
     return {
       id: view.id,
       name: view.name,
@@ -154,16 +154,16 @@ function isOnlyRaised({ actors, events }: ModelTables, type: string): boolean {
   return isActedOn && !events.all.some((event) => event.type === type);
 }
 
-function canBeViolated(tables: ModelTables, party: number, tryMadeUp: Tries<MadeUp>): boolean {
+function canBeViolated(tables: ModelTables, party: number, tryMadeUp: TrialRunner<MadeUp>): boolean {
   const observer = tables.parties[party]?.behaviour as Observer;
-  const seen = tables.eventsTo(party).flatMap(unbundled);
+  const seen = tables.eventsTo(party).flatMap(eventsInBundle);
   const unseen = [...observer.chart.handlers.keys()].filter((handler) => !seen.some(({ type }) => type === handler));
   const mayCome = (handler: string): boolean =>
     !(handler.startsWith('got.') && isOnlyRaised(tables, handler.slice('got.'.length)));
-  return tryMadeUp(TRIES.ofObserver, walkerOf(observer, seen, unseen.filter(mayCome)));
+  return tryMadeUp(TRIES.ofObserver, randomObserverTrial(observer, seen, unseen.filter(mayCome)));
 }
 
-function warningOf(tables: ModelTables, claim: ModelProperty, tryMadeUp: Tries<MadeUp>): string | undefined {
+function warningOf(tables: ModelTables, claim: ModelProperty, tryMadeUp: TrialRunner<MadeUp>): string | undefined {
   if (claim.observer !== undefined) {
     if (canBeViolated(tables, tables.party(claim.observer), tryMadeUp)) return undefined;
     return `the ${claim.observer} is not violated even by made-up events, so its pass may say nothing: check the events and guards on its way to "violated"`;
@@ -176,7 +176,7 @@ function warningOf(tables: ModelTables, claim: ModelProperty, tryMadeUp: Tries<M
 }
 
 /** Returns a warning for each property whose pass may say nothing, by the property's id. */
-export function vacuityWarnings(tables: ModelTables, tries: Tries): ReadonlyMap<string, string> {
+export function vacuityWarnings(tables: ModelTables, tries: TrialRunner): ReadonlyMap<string, string> {
   const { claims, literals } = tables.model;
   const written = literals?.() ?? literalsIn(claims.map(({ holds }) => Object(holds).conditions));
   const known = [...tables.actors.map(({ id }) => id), ...written];

@@ -7,21 +7,30 @@
  * handler is one whose event never comes. The result's `closure` says how liveness was checked.
  */
 
-import { harmlessText } from '../../../model/machine/unreachable.ts';
-import { GrowsWithoutEnd, type IdleHandler, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
+import { harmlessHandlerWarning } from '../../../model/machine/unreachable.ts';
+import {
+  GrowsWithoutEnd,
+  PartlySymmetric,
+  SystemRefused,
+  type UntriggeredHandler,
+} from '../../../model/system/model.ts';
 import type { Property } from '../../../properties/property.ts';
 import { hasProperty, propertySet } from '../../../properties/property-set.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { engineRemarks, remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
 import type { MachineCoverage, VerificationResult } from '../../../properties/results/result.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { allHold, boundedBecause, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import {
+  allHold,
+  type VerificationOutput,
+  whySearchStoppedEarly,
+} from '../../../sims/model-checker/verification-result.ts';
 import { beyondWithinWarning, runsBeyondWithin } from './beyond-within.ts';
 import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
 import { counterexampleOf, walkToViolation } from './counterexamples.ts';
 import { crossChecking } from './cross-check.ts';
 import { checkingDeadlocks, type DeadlockCheck, deadlockVerdict, deadlockWarnings } from './deadlock-verdict.ts';
-import { lacksRoom } from './hidden-by-bounds.ts';
+import { noRoomText } from './hidden-by-bounds.ts';
 import { refuseHiddenState } from './hidden-state.ts';
 import { type Liveness, livenessOf, NEVER_ARISES, type PropertyVerdictOfSearch } from './liveness-verdicts.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
@@ -29,7 +38,7 @@ import { GenericSearch, type Limits } from './search.ts';
 import { Space } from './space.ts';
 import { GenericSystem } from './system.ts';
 import { unreachedIn } from './unreached.ts';
-import { type Tries, vacuityWarnings } from './vacuity.ts';
+import { type TrialRunner, vacuityWarnings } from './vacuity.ts';
 import { Walk } from './walk.ts';
 
 export interface GenericVerificationOptions extends Limits {
@@ -49,7 +58,7 @@ export interface GenericVerificationOptions extends Limits {
   /** Before a pass, steps are repeated to find state outside the contexts. That takes up to a second if a guard is in doubt. */
   readonly refusesHiddenState?: boolean;
   /** If given, a pass is followed by the check whether each `always` could have failed. */
-  readonly madeUpTries?: Tries | undefined;
+  readonly madeUpTries?: TrialRunner | undefined;
 }
 
 const AMPLE_STATES = 1_000_000;
@@ -70,23 +79,25 @@ interface Searched {
   readonly standstill: string | undefined;
 }
 
-function* searching(system: GenericSystem, options: GenericVerificationOptions): Slices<Searched> {
+function* searching(system: GenericSystem, options: GenericVerificationOptions): InterruptibleWork<Searched> {
   const { compiled, properties } = system;
   const { network, time } = compiled.model;
   const space = new Space(compiled, { ...options, isExact: false });
   if (space.conditions.within?.holds(space.partyStatesOf(space.start().state)) === false)
     throw new SystemRefused('`within` does not hold in the first state, so there is nothing to explore');
   const isJudged = (each: Property): boolean => system.unjudged(each, 'search') === undefined;
-  const among = propertySet(properties.flatMap((each, propertyIndex) => (system.counts(each) ? propertyIndex : [])));
+  const among = propertySet(
+    properties.flatMap((each, propertyIndex) => (system.countsViolationOf(each) ? propertyIndex : [])),
+  );
   const ample = { states: options.ample ?? AMPLE_STATES, among };
   const search = yield* new GenericSearch(space, { ...limitsOf(options), ample }).run();
   const isComplete = search.ended === 'complete';
   if (
     isComplete &&
-    space.stalled !== undefined &&
+    space.timerOutrunningNetwork !== undefined &&
     network.isCapacityAssumed &&
     space.capacity < MAX_CAPACITY &&
-    !search.isWrong
+    !search.hasViolationThatCounts
   )
     return yield* searching(system, { ...options, capacity: space.capacity * 2 });
   /** Says whether the safety search decides a property. That includes a deadline, which is missed by a step, unless a bound may have cut that step. */
@@ -98,14 +109,14 @@ function* searching(system: GenericSystem, options: GenericVerificationOptions):
     (each, propertyIndex) => !isOfSteps(propertyIndex) && isJudged(each) && options.liveness !== false,
   );
   const hasInstants = time?.latency === 0 || compiled.tables.timers.all.some(({ ms, stacks }) => ms === 0 && stacks);
-  const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
+  const mayStandStill = time === undefined ? network.timely : hasInstants || space.capacityCuts > 0;
   const ends =
     isComplete && (livenessProperties.length > 0 || mayStandStill)
       ? yield* livenessOf(system, livenessProperties, options, mayStandStill, space)
       : undefined;
   const isRequired = options.deadlock === 'fails';
   /** Beside a violation, a warning of a deadlock would only distract. */
-  const isAsked = isRequired || (options.deadlock === 'warns' && !search.isWrong);
+  const isAsked = isRequired || (options.deadlock === 'warns' && !search.hasViolationThatCounts);
   const deadlocks = isAsked ? yield* checkingDeadlocks(search, isRequired, limitsOf(options)) : undefined;
   return {
     search,
@@ -117,13 +128,18 @@ function* searching(system: GenericSystem, options: GenericVerificationOptions):
       return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
     }),
     interrupted: search.ended === 'interrupted' || ends?.isInterrupted === true || deadlocks?.isInterrupted === true,
-    isFull: space.isFull || ends?.isFull === true,
-    standstill: space.stalled === undefined ? ends?.standstill : lacksRoom(space.stalled),
+    isFull: space.hasHitCapacity || ends?.isFull === true,
+    standstill:
+      space.timerOutrunningNetwork === undefined ? ends?.standstill : noRoomText(space.timerOutrunningNetwork),
   };
 }
 
 /** Repeats the search with larger capacities, and adds what they show: a violation, or the goal of a `sometimes`. */
-function* withMoreRoom(system: GenericSystem, first: Searched, options: GenericVerificationOptions): Slices<Searched> {
+function* withMoreRoom(
+  system: GenericSystem,
+  first: Searched,
+  options: GenericVerificationOptions,
+): InterruptibleWork<Searched> {
   const { capacity: assumed, compiled } = first.search.space;
   let { verdicts, deadlocks } = first;
   let last = first;
@@ -157,20 +173,24 @@ function* withMoreRoom(system: GenericSystem, first: Searched, options: GenericV
  * Yields its progress. Passing `true` to `next` interrupts it, and the result is then what was found so far. It starts again if symmetry or order was
  * assumed wrongly.
  */
-export function* verifyingGeneric(system: GenericSystem, options: GenericVerificationOptions): Slices<Verified> {
+export function* verifyingGeneric(
+  system: GenericSystem,
+  options: GenericVerificationOptions,
+): InterruptibleWork<VerificationOutput> {
   try {
     const searched = yield* verifying(system, options);
     const runs = searched.interrupted ? 0 : (options.crossCheckRuns ?? 0);
     return runs === 0 ? searched : yield* crossChecking(system, searched, runs);
   } catch (error) {
-    if (!(error instanceof PartlySymmetric)) return yield* verifyingGeneric(system.inOrderAfter(error), options);
+    if (!(error instanceof PartlySymmetric))
+      return yield* verifyingGeneric(system.keepingOrderOrRethrow(error), options);
     const { result, ...rest } = yield* verifyingGeneric(system, { ...options, symmetry: false });
     const note = remark('without-symmetry', `${error.message}, so the search has done without symmetry`);
     return { ...rest, result: { ...result, ...engineRemarks([note], result) } };
   }
 }
 
-function* verifying(system: GenericSystem, options: GenericVerificationOptions): Slices<Verified> {
+function* verifying(system: GenericSystem, options: GenericVerificationOptions): InterruptibleWork<VerificationOutput> {
   const {
     properties,
     compiled: { model },
@@ -180,7 +200,7 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
   const { space } = search;
   const bounds = boundsOf(first);
   const cutBy = bounds.flatMap(({ name }) =>
-    name === 'capacity' || (name === 'within' && search.cuts > search.full) ? name : [],
+    name === 'capacity' || (name === 'within' && search.cuts > search.capacityCuts) ? name : [],
   );
   const { verdicts: own, deadlocks, interrupted } = yield* withMoreRoom(system, first, options);
   const isDeadlockRequired = options.deadlock === 'fails' && deadlocks !== undefined;
@@ -191,7 +211,7 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
         ? each
         : { verdict: 'not judged', excuse: standstill },
   );
-  const blindSpot = search.ended === 'complete' && !search.isWrong ? model.blindSpot?.() : undefined;
+  const blindSpot = search.ended === 'complete' && !search.hasViolationThatCounts ? model.blindSpot?.() : undefined;
   if (blindSpot !== undefined) throw new SystemRefused(blindSpot);
   const hasLiveness = properties.some(
     (each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined,
@@ -199,8 +219,9 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
   const byDeadlines =
     model.time !== undefined && model.claims.every((each) => each.kind !== 'leadsTo' || each.within !== undefined);
   const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
-  const isCompletePass = search.ended === 'complete' && !search.isWrong && found.length === 0 && !interrupted;
-  if (options.refusesHiddenState === true && found.length === 0 && !search.isWrong && !interrupted)
+  const isCompletePass =
+    search.ended === 'complete' && !search.hasViolationThatCounts && found.length === 0 && !interrupted;
+  if (options.refusesHiddenState === true && found.length === 0 && !search.hasViolationThatCounts && !interrupted)
     refuseHiddenState(model);
   const unreached = options.namesIdleHandlers === true && isCompletePass ? unreachedIn(system.compiled) : undefined;
   const beyondWithin = runsBeyondWithin(search);
@@ -226,7 +247,7 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
           ? []
           : ['symmetry'],
     order: 'breadth first',
-    bounded: boundedBecause({ ended: search.ended, states: search.visited.size }, options) ?? standstill ?? null,
+    bounded: whySearchStoppedEarly({ ended: search.ended, states: search.visited.size }, options) ?? standstill ?? null,
     states: search.visited.size,
     edges: search.edges,
     changingEdges: search.changingEdges,
@@ -234,7 +255,7 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
     bytes: search.bytes,
     properties: [...properties, ...(isDeadlockRequired ? [NO_DEADLOCK] : [])].map((property, propertyIndex) => {
       const { verdict, excuse } = verdicts[propertyIndex] as PropertyVerdictOfSearch;
-      const required = system.counts(property);
+      const required = system.countsViolationOf(property);
       return { property: property.id, required, excuse: system.excuse(property) ?? excuse, verdict };
     }),
     closure: ends?.verdicts.size
@@ -252,7 +273,7 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
     ...(unreached !== undefined && unreached.unchecked.length > 0 && { unchecked: unreached.unchecked }),
     ...(deadlocks?.found && { deadlock: { waiting: deadlocks.found.waiting, schedule: deadlocks.found.schedule } }),
   };
-  const verified: Verified = {
+  const verified: VerificationOutput = {
     result,
     traces: found.map(({ trace }) => trace),
     files: found.map(({ saved }) => saved),
@@ -265,10 +286,10 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
 /** Handlers whose events never come are harmless if all properties also hold when those may come at any time. */
 function* withSpareHandlers(
   system: GenericSystem,
-  first: Verified,
-  spare: readonly IdleHandler[],
+  first: VerificationOutput,
+  spare: readonly UntriggeredHandler[],
   options: GenericVerificationOptions,
-): Slices<Verified> {
+): InterruptibleWork<VerificationOutput> {
   const model = system.compiled.model.withEventsOf?.(spare);
   if (model === undefined) return first;
   try {
@@ -292,7 +313,7 @@ function* withSpareHandlers(
     throw error;
   }
   const { unchecked: _, ...result } = first.result;
-  const harmless = new Set(spare.map(({ role, event }) => harmlessText(role, event)));
+  const harmless = new Set(spare.map(({ role, event }) => harmlessHandlerWarning(role, event)));
   const notes = [...harmless].map((text) => remark('spare-handler', text));
   return { ...first, result: { ...result, ...engineRemarks(notes, result) } };
 }
@@ -305,7 +326,10 @@ function safetyOf(system: GenericSystem, search: GenericSearch, propertyIndex: n
   const violation = found.get(propertyIndex);
   if (claim?.kind === 'sometimes') {
     if (violation !== undefined)
-      return { verdict: 'held', excuse: `after ${search.chain(violation.state).length - 1} steps at the earliest` };
+      return {
+        verdict: 'held',
+        excuse: `after ${search.statesOnPathTo(violation.state).length - 1} steps at the earliest`,
+      };
     if (ended === 'complete') return { verdict: 'violated', excuse: 'it holds in no state of any schedule' };
   } else if (violation !== undefined) {
     const walk = walkToViolation(new Walk(space), search, violation);
@@ -314,7 +338,7 @@ function safetyOf(system: GenericSystem, search: GenericSearch, propertyIndex: n
   }
   if (ended !== 'complete' || hasProperty(space.unjudged, propertyIndex))
     return { verdict: 'not judged', excuse: null };
-  if (claim?.within !== undefined && space.clocks?.arisen.has(propertyIndex) !== true) return NEVER_ARISES;
+  if (claim?.within !== undefined && space.clocks?.triggeredDeadlines.has(propertyIndex) !== true) return NEVER_ARISES;
   if (claim?.exercisedBy !== undefined && space.compiled.tables.eventsTo(claim.exercisedBy).length === 0)
     return { verdict: 'not exercised', excuse: 'no step causes an event that its observer handles' };
   return {
@@ -323,7 +347,10 @@ function safetyOf(system: GenericSystem, search: GenericSearch, propertyIndex: n
   };
 }
 
-function boundsOf({ search: { space, cuts, full }, isFull: hasCut }: Searched): VerificationResult['bounds'] {
+function boundsOf({
+  search: { space, cuts, capacityCuts: full },
+  isFull: hasCut,
+}: Searched): VerificationResult['bounds'] {
   const { network, faults, within, time } = space.compiled.model;
   const { order, loses, repeats, timely, partitions } = network;
   const times = (count: number | undefined): string =>

@@ -7,10 +7,10 @@
 import type { Observation } from '../../../model/observation.ts';
 import { isAddedMessage } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { storedWords } from '../../../properties/stored-words.ts';
+import { storedPhraseOf } from '../../../properties/stored-words.ts';
 import type { SavedStep } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { CachedClaim } from './conditions.ts';
-import { stamped } from './narration.ts';
+import { withTimeInText } from './narration.ts';
 import type { GenericSearch } from './search.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
 import type { GenericStep } from './steps.ts';
@@ -24,10 +24,10 @@ export interface PossibleStep {
 }
 
 /** Returns the steps that are possible in a state, in an order that is the same in every process. */
-export function possibleAt(space: Space, state: Int32Array): readonly PossibleStep[] {
-  space.count = 0;
+export function possibleStepsAt(space: Space, state: Int32Array): readonly PossibleStep[] {
+  space.successorCount = 0;
   space.expand(state);
-  const { count, steps, results, states, width } = space;
+  const { successorCount: count, steps, results, states, width } = space;
   return Array.from({ length: count }, (_, each) => each)
     .filter((each) => results[each] !== CUT)
     .map((each) => ({
@@ -64,8 +64,8 @@ export class Walk {
 
   take(step: GenericStep): void {
     const { space } = this;
-    const { kind, what } = step.base ?? step;
-    const before = this.state[space.zone] as number;
+    const { kind, what } = step.interruptedStep ?? step;
+    const before = this.state[space.zoneIndex] as number;
     const isOfMessage = kind === 'deliver' || kind === 'repeat' || kind === 'lose';
     this.row = undefined;
     this.cause = isOfMessage ? (this.sentAt.get(what) ?? -1) : -1;
@@ -78,13 +78,13 @@ export class Walk {
       this.add(space.compiled.narration.networkFault(step.what, 'repeated'));
     if (step.kind === 'deliver') this.delivered.add(delivery);
     this.state = this.recording(() => {
-      space.count = 0;
+      space.successorCount = 0;
       space.expand(this.state, step);
-      if (space.count === 0) throw new RangeError(`"${step.name}" is not possible`);
+      if (space.successorCount === 0) throw new RangeError(`"${step.name}" is not possible`);
       return space.states.slice(0, space.width);
     });
     taken.to = this.trace.length;
-    this.clocked.push({ step, row: this.row, before, after: this.state[space.zone] as number });
+    this.clocked.push({ step, row: this.row, before, after: this.state[space.zoneIndex] as number });
     if (kind === 'late') this.violate(space.conditions.claims[what]?.propertyIndex as number);
     this.checkClaims();
   }
@@ -98,7 +98,7 @@ export class Walk {
   traceTo(last: number): readonly Observation[] {
     const lines = this.trace.slice(0, last + 1);
     const times = this.times(lines.at(-1)?.at);
-    return times === undefined ? lines : lines.map((line) => stamped(line, times[(line.at ?? 0) - 1] ?? 0));
+    return times === undefined ? lines : lines.map((line) => withTimeInText(line, times[(line.at ?? 0) - 1] ?? 0));
   }
 
   /**
@@ -113,7 +113,7 @@ export class Walk {
     const real = ({ step, next }: PossibleStep): GenericStep => {
       const state = next.slice();
       for (const swap of swaps.toReversed()) symmetry?.swap(state, 0, swap);
-      const alike = possibleAt(space, this.state).filter((each) => each.step.kind === step.kind);
+      const alike = possibleStepsAt(space, this.state).filter((each) => each.step.kind === step.kind);
       const same = alike.filter((each) => each.next.join() === state.join());
       const found = same.find((each) => each.step === step) ?? same[0];
       if (found === undefined) throw new RangeError(`no step is the renaming of "${step.name}"`);
@@ -121,7 +121,7 @@ export class Walk {
     };
     for (const number of chain.slice(1)) {
       const wanted = visited.state(number).join();
-      const candidates = possibleAt(space, sorted).map((possible) => {
+      const candidates = possibleStepsAt(space, sorted).map((possible) => {
         const [state, made]: [Int32Array, number[]] = [possible.next.slice(), []];
         symmetry?.sort(state, 0, made);
         return { possible, state, made };
@@ -133,12 +133,12 @@ export class Walk {
       swaps.push(...taken.made);
       sorted = taken.state;
     }
-    return (step) => real(possibleAt(space, sorted).find((each) => each.step === step) as PossibleStep);
+    return (step) => real(possibleStepsAt(space, sorted).find((each) => each.step === step) as PossibleStep);
   }
 
   /** Where a lost message just never arrives, adds a line of loss for each message that has not arrived, and does not arrive in these steps. */
-  loseAllBut(steps: readonly GenericStep[]): void {
-    const { impliesLoss, nodes, compiled } = this.space;
+  reportUndeliveredAsLost(steps: readonly GenericStep[]): void {
+    const { losesWithoutStep: impliesLoss, nodes, compiled } = this.space;
     for (const party of impliesLoss ? nodes.all.keys() : [])
       for (const message of new Set(this.space.inboxOf(this.state, party).messages)) {
         this.cause = this.sentAt.get(message) ?? -1;
@@ -171,19 +171,19 @@ export class Walk {
 
   /** Ends the trace as one in which nothing more happens, for the monitors. */
   end(): void {
-    const line = this.space.compiled.ending(this.space.partyStatesOf(this.state));
+    const line = this.space.compiled.endOfRunLine(this.space.partyStatesOf(this.state));
     if (line === undefined) return;
     this.add(line);
-    for (const propertyIndex of this.space.ending(this.state)?.violated ?? []) this.violate(propertyIndex);
+    for (const propertyIndex of this.space.verdictIfRunEnds(this.state)?.violated ?? []) this.violate(propertyIndex);
   }
 
   /** Returns the steps in the form that a failure file stores. */
-  taken(): readonly SavedStep[] {
+  savedSteps(): readonly SavedStep[] {
     return this.steps.map(({ step, from, to }) => {
       const lines = this.trace.slice(from, to);
       const shows = lines
         .filter((each) => !isAddedMessage(each))
-        .map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${storedWords(each)}`);
+        .map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${storedPhraseOf(each)}`);
       return { step: step.name, child: null, shows: shows.join('; ').slice(0, 4_000) };
     });
   }

@@ -8,10 +8,16 @@
  */
 import type { RoleDefinition } from '../../../model/system/definition.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
-import { type Difference, focused } from './difference.ts';
+import { type Difference, withShortenedCommonStart } from './difference.ts';
 import { comparedText, fromJsonForm, toJsonForm } from './json-form.ts';
 import { messageDifferences, messagesText } from './messages.ts';
-import { type Disabled, type Expected, ModelParty, type ModelPromise, type PartyMachine } from './model-party.ts';
+import {
+  type Disabled,
+  type ExpectedReaction,
+  ModelParty,
+  type ModelPromise,
+  type PartyMachine,
+} from './model-party.ts';
 import { Pending } from './pending.ts';
 import { ReportedState } from './state.ts';
 import { isRejection, type ModelTimer, type Stimulus, stimulusText } from './stimulus.ts';
@@ -137,7 +143,7 @@ export class Comparison {
   }
 
   /** Advances the model, and compares. `onExpected` receives the model's reaction. Throws `SystemRefused` if the machine throws. */
-  take(stimulus: Stimulus, response: Response, onExpected?: (expected: Expected) => void): ComparedStep {
+  take(stimulus: Stimulus, response: Response, onExpected?: (expected: ExpectedReaction) => void): ComparedStep {
     const { timers, promises } = this;
     const step = this.unanswered(stimulus);
     const ended = this.party.endedBy(stimulus);
@@ -149,12 +155,12 @@ export class Comparison {
   }
 
   /** In a log, a timer may fire or a promise may end just after it was cancelled. The machine does nothing then. */
-  takeLate(kind: 'timer' | 'promise', id: string, response: Response): ComparedStep {
+  takeCancelled(kind: 'timer' | 'promise', id: string, response: Response): ComparedStep {
     const happened = `hears from the ${kind} "${id}", which does not run`;
     return { kind, subject: this.machine.seat.id, happened, ...this.compared(this.party.unchanged(), response) };
   }
 
-  private compared(expected: Expected, response: Response): Pick<ComparedStep, 'reaction' | 'differences'> {
+  private compared(expected: ExpectedReaction, response: Response): Pick<ComparedStep, 'reaction' | 'differences'> {
     const { timers, promises } = this;
     const differences = [
       ...this.state.compare(expected, response),
@@ -162,11 +168,11 @@ export class Comparison {
       ...timers.compare(expected.timers, response.timers),
       ...promises.compare(expected.promises, response.invokes),
     ];
-    return { reaction: this.reactionText(expected), differences: differences.map(focused) };
+    return { reaction: this.reactionText(expected), differences: differences.map(withShortenedCommonStart) };
   }
 
-  private reactionText({ sends, timers, promises, waits }: Expected): string {
-    const changes = ({ started, stopped }: Expected['timers' | 'promises']): boolean =>
+  private reactionText({ sends, timers, promises, waits }: ExpectedReaction): string {
+    const changes = ({ started, stopped }: ExpectedReaction['timers' | 'promises']): boolean =>
       started.length + stopped.length > 0;
     const parts = [
       ...(waits ? ['the message waits'] : this.state.changes),

@@ -21,7 +21,7 @@ export interface Difference {
 const CONTEXT = 60;
 
 /** Shortens the common beginning of two long texts. Reports cut long texts at the end, which would otherwise remove the place where they differ. */
-export function focused(difference: Difference): Difference {
+export function withShortenedCommonStart(difference: Difference): Difference {
   const { rule, model, program } = difference;
   if (Math.max(model.length, program.length) <= MAX_EXCERPT) return difference;
   let common = 0;

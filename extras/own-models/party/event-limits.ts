@@ -3,7 +3,7 @@
  * the paths of the state graph shows a bound however the model is written: a client that sends three requests and then ends needs no counter for it.
  */
 import { componentsOf } from '../../../sims/model-checker/liveness/components.ts';
-import { SILENT, type StateGraph, type Transition } from './state-graph.ts';
+import { NOT_OF_ROLE, type StateGraph, type Transition } from './state-graph.ts';
 
 export interface EventLimit {
   readonly type: string;
@@ -66,7 +66,7 @@ function longestIn(
       for (let edge = 0; edge < own.length; edge += 2) {
         const target = own[edge] as number;
         const label = own[edge + 1] as number;
-        const isOneMore = label !== SILENT && counts[label] === true;
+        const isOneMore = label !== NOT_OF_ROLE && counts[label] === true;
         const times = before + Number(isOneMore);
         mostBefore[target] = Math.max(mostBefore[target] as number, times);
         if (!isOneMore) continue;

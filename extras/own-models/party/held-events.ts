@@ -15,7 +15,7 @@ import type { ModelTables, ReactionRow } from '../engine/tables.ts';
 import type { Handling } from '../system/active-handlers.ts';
 
 /** An event of a role that is held back in some state. */
-export interface HeldEvent {
+export interface HeldBackEvent {
   readonly by: 'when' | 'guard';
   readonly role: string;
   readonly type: string;
@@ -38,14 +38,14 @@ interface OwnEvent {
 const isListed = ({ what, ends }: InternalEvent): boolean => typeof what !== 'string' && ends === undefined;
 const nameOf = ({ role, event }: OwnEvent): string => `${role} ${event.type}`;
 
-export class HeldEvents {
+export class HeldBackEvents {
   /** The first step that `within` has cut, with the state of its party. */
   beyondWithin: string | undefined;
   private readonly space: Space;
   private readonly tables: ModelTables;
   private readonly handlingOf: HandlingOf;
   private readonly listed: readonly OwnEvent[];
-  private readonly byWhen = new Map<string, HeldEvent>();
+  private readonly byWhen = new Map<string, HeldBackEvent>();
   /** The events whose `when` has not held anything back so far, each with the states of its party that have no handler for it. */
   private watched: readonly (OwnEvent & { readonly unhandledIn: Set<number> })[];
 
@@ -86,8 +86,8 @@ export class HeldEvents {
     }
   }
 
-  all(): readonly HeldEvent[] {
-    const byGuard = new Map<string, HeldEvent>();
+  all(): readonly HeldBackEvent[] {
+    const byGuard = new Map<string, HeldBackEvent>();
     for (const own of this.listed) {
       const state = byGuard.has(nameOf(own)) ? undefined : this.stateThatEnds(own);
       if (state !== undefined) byGuard.set(nameOf(own), this.heldAt('guard', own, state));
@@ -116,7 +116,7 @@ export class HeldEvents {
     return this.handlingOf(role, this.tables.view(party, state << 1).value, event.type);
   }
 
-  private heldAt(by: HeldEvent['by'], { party, role, event }: OwnEvent, state: number): HeldEvent {
+  private heldAt(by: HeldBackEvent['by'], { party, role, event }: OwnEvent, state: number): HeldBackEvent {
     return { by, role, type: event.type, example: this.placeText(party, state) };
   }
 

@@ -9,7 +9,7 @@ import type { JsonLine } from '../../../model/files/json-lines.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import { type ComparedStep, Comparison } from './comparison.ts';
-import { Histories, type LogPosition, type PartyHistory, placeText } from './joint/histories.ts';
+import { Histories, type LogPosition, logPositionText, type PartyHistory } from './joint/histories.ts';
 import { comparedText, fromJsonForm } from './json-form.ts';
 import { PartyMachine, type Seat } from './model-party.ts';
 import { EVENT_METHODS, logLineSchema, type PartyIdentity, type PartyRequest } from './wire.ts';
@@ -40,14 +40,14 @@ export class LogCheck {
   /** The number of lines in all files, up to the one on which the last record began. */
   lines = 0;
   /** The number of lines that were compared with the model. */
-  judged = 0;
+  comparedLines = 0;
   /** The number of lines that were records of an event, whether or not they could be compared. */
   records = 0;
   failure: LogFailure | undefined;
   /** The first reason why some lines were not compared. */
-  gap: string | undefined;
+  whyLinesWereSkipped: string | undefined;
   /** For each role, the fields that some of its parties did not report. */
-  readonly hidden = new Map<string, Set<string>>();
+  readonly unreportedFields = new Map<string, Set<string>>();
   /** Reported fields that the model does not have. */
   readonly unknown = new Set<string>();
   readonly parties = new Set<string>();
@@ -125,8 +125,8 @@ export class LogCheck {
     this.machinesInUse.add(party.machine);
     const step = this.compared(party, request, result);
     if (party.recent.push({ ...step, ...this.place }) > RECENT_STEPS) party.recent.shift();
-    this.judged++;
-    for (const field of party.comparison.state.hidden) this.hidden.get(seat.role)?.add(field);
+    this.comparedLines++;
+    for (const field of party.comparison.state.unreported) this.unreportedFields.get(seat.role)?.add(field);
     for (const field of party.comparison.state.unknown) this.unknown.add(field);
     if (step.differences.length > 0) this.failure = { party: seat.id, steps: party.recent };
     return undefined;
@@ -147,7 +147,7 @@ export class LogCheck {
         if (stimulus.kind === 'start') party.history = this.histories.begin(machine.seat);
         if (party.history !== undefined) this.histories.add(party.history, this.place, stimulus, expected);
       });
-    return comparison.takeLate(
+    return comparison.takeCancelled(
       request.method === 'party.timer' ? 'timer' : 'promise',
       String(request.params.id),
       result,
@@ -166,20 +166,21 @@ export class LogCheck {
     const machine = this.machines.get(key) ?? new PartyMachine(definition, seatOf(identity));
     this.machines.set(key, machine);
     this.parties.add(id);
-    if (!this.hidden.has(role)) this.hidden.set(role, new Set());
+    if (!this.unreportedFields.has(role)) this.unreportedFields.set(role, new Set());
     const comparison = new Comparison(machine, { definition, isFifo: network?.order === 'fifo', fields: [] });
     return { machine, comparison, recent: [], seq: seq - 1 };
   }
 
   private stopFollowing(key: string, why: string): void {
     const history = this.followed.get(key)?.history;
-    if (history !== undefined) history.cut ??= `the log of ${history.seat.id} has a gap at ${placeText(this.place)}`;
+    if (history !== undefined)
+      history.whyTruncated ??= `the log of ${history.seat.id} has a gap at ${logPositionText(this.place)}`;
     this.followed.delete(key);
     this.noteGap(why);
   }
 
   private noteGap(why: string): void {
-    this.gap ??= `${placeText(this.place)}: ${why}`;
+    this.whyLinesWereSkipped ??= `${logPositionText(this.place)}: ${why}`;
   }
 }
 

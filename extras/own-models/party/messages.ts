@@ -6,10 +6,10 @@ import { eventText } from '../../../model/system/data.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import type { Difference } from './difference.ts';
 import { comparedText, fromJsonForm } from './json-form.ts';
-import type { Expected, Seat } from './model-party.ts';
+import type { ExpectedReaction, Seat } from './model-party.ts';
 import type { Response } from './wire.ts';
 
-type Message = Expected['sends'][number];
+type Message = ExpectedReaction['sends'][number];
 
 /** Returns the program's messages with one receiver each. A role as receiver stands for its parties other than the sender, as in `send()`. */
 function sentIn({ sends }: Response, { id, parties }: Seat): readonly Message[] {
@@ -39,7 +39,7 @@ const WAITS = 'lets the message wait';
 const TAKES = 'uses the message up';
 
 export function messageDifferences(
-  expected: Expected,
+  expected: ExpectedReaction,
   response: Response,
   seat: Seat,
   isFifo: boolean,

@@ -13,13 +13,13 @@ import type { RoleDefinition } from '../../../model/system/definition.ts';
 import {
   type Behaviour,
   type BehaviourReaction,
-  idsOf,
   type PartyEvent,
+  partyIdsOfRole,
   type StateView,
 } from '../../../model/system/model.ts';
 import { handlingOf } from '../system/active-handlers.ts';
 import type { MachineBehaviour } from '../system/machine-behaviour.ts';
-import { castOf } from '../system/roles.ts';
+import { buildPartiesOfRoles } from '../system/roles.ts';
 import { type ModelTimer, type Stimulus, stimulusKey, timerKey } from './stimulus.ts';
 
 export interface ModelPromise {
@@ -35,7 +35,7 @@ export interface PendingChange<Item> {
   readonly stopped: readonly Item[];
 }
 
-export interface Expected {
+export interface ExpectedReaction {
   readonly sends: readonly { readonly to: string; readonly event: PartyEvent }[];
   readonly timers: PendingChange<ModelTimer>;
   readonly promises: PendingChange<ModelPromise>;
@@ -63,7 +63,7 @@ export interface Seat {
 }
 
 export function seatsOf(roles: Readonly<Record<string, RoleDefinition>>, role: string): readonly Seat[] {
-  const parties = Object.fromEntries(Object.entries(roles).map(([name, each]) => [name, idsOf(name, each)]));
+  const parties = Object.fromEntries(Object.entries(roles).map(([name, each]) => [name, partyIdsOfRole(name, each)]));
   return (parties[role] ?? []).map((id, index) => ({
     id,
     role,
@@ -87,7 +87,7 @@ export class PartyMachine {
     const { count: _, ...rest } = definition;
     const count = id === role ? {} : { count: Math.max(index + 1, parties[role]?.length ?? 0) };
     const own: RoleDefinition = { ...rest, ...count, input: () => input, atomic: true };
-    const cast = castOf({ [role]: own }, { others: parties, isMutant: true, keepsOrder: true });
+    const cast = buildPartiesOfRoles({ [role]: own }, { others: parties, isMutant: true, keepsOrder: true });
     this.seat = seat;
     this.behaviour = cast.parties[index]?.behaviour as Behaviour;
     for (const node of nodesOf(definition.machine.root))
@@ -168,7 +168,7 @@ export class ModelParty {
   }
 
   /** Advances the party. Throws `SystemRefused` if the machine throws. */
-  take(stimulus: Stimulus): Expected {
+  take(stimulus: Stimulus): ExpectedReaction {
     const isRestart = stimulus.kind === 'restart';
     const ended = this.endedBy(stimulus);
     const timersBefore = isRestart ? [] : this.timers.filter((each) => each !== ended);
@@ -200,7 +200,7 @@ export class ModelParty {
   }
 
   /** Returns what is expected of a step in which nothing happens. */
-  unchanged(): Expected {
+  unchanged(): ExpectedReaction {
     const none = { started: [], stopped: [] };
     const state = this.machine.behaviour.view(this.state);
     return { sends: [], timers: none, promises: none, waits: false, isIgnored: true, hasEnded: this.hasEnded, state };

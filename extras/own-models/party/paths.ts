@@ -2,7 +2,7 @@
  * Walks the state graph of a system as one party sees it: only its own transitions count, and any steps of the others may lie between them. Each path
  * is therefore the party's share of a schedule that the whole system allows. `suite.ts` builds the tests from these paths.
  */
-import { SILENT, type StateGraph, type Transition } from './state-graph.ts';
+import { NOT_OF_ROLE, type StateGraph, type Transition } from './state-graph.ts';
 
 /** A sequence of transitions, stored as its last one and the path before it, so that paths share their beginnings. */
 export interface PartyPath {
@@ -98,7 +98,8 @@ export class PartyPaths {
         for (let edge = 0; edge < own.length; edge += 2) {
           const target = own[edge] as number;
           const label = own[edge + 1] as number;
-          if (label !== SILENT && (transitions[label] as Transition).party === party) add(found, path, label, target);
+          if (label !== NOT_OF_ROLE && (transitions[label] as Transition).party === party)
+            add(found, path, label, target);
           else if (seenBy[target] !== search && waiting.length < maxStates) {
             seenBy[target] = search;
             waiting.push(target);

@@ -3,7 +3,7 @@
  * pass would say nothing about the properties.
  */
 import type { GlobalStateView, ModelProperty, PartyView } from '../../../model/system/model.ts';
-import { STATE } from './state.ts';
+import { STATE_FIELD } from './state.ts';
 import type { StateGraph } from './state-graph.ts';
 
 /** Maps each field, or `$state` for the machine's state, to the first property that reads it. Each property is evaluated in every state of the graph. */
@@ -22,10 +22,10 @@ export function fieldsReadBy(
   const watchedOnce = (view: PartyView): PartyView =>
     watchedViews.get(view) ?? (watchedViews.set(view, watched(view, note)).get(view) as PartyView);
   for (let state = 0; state < graph.size; state++) {
-    const key = graph.worldKey(state);
+    const key = graph.partyStatesKey(state);
     if (seen.has(key)) continue;
     seen.add(key);
-    const plain = graph.worldOf(state);
+    const plain = graph.partiesByRoleIn(state);
     const world = { ...plain, [role]: plain[role]?.map(watchedOnce) ?? [] };
     for (const claim of claims) {
       property = claim.id;
@@ -66,7 +66,7 @@ function watched(view: PartyView, note: (field: string | symbol) => void): Party
     { ...view, context },
     {
       get: (target, member) => {
-        if (member === 'value' || member === 'matches' || member === 'hasTag') note(STATE);
+        if (member === 'value' || member === 'matches' || member === 'hasTag') note(STATE_FIELD);
         return Reflect.get(target, member);
       },
     },

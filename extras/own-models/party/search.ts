@@ -7,7 +7,7 @@
  */
 
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
-import { GrowsWithoutEnd, OrderMatters, SystemRefused, usualCapacity } from '../../../model/system/model.ts';
+import { defaultNetworkCapacity, GrowsWithoutEnd, OrderMatters, SystemRefused } from '../../../model/system/model.ts';
 import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
 import { handlingOf } from '../system/active-handlers.ts';
 import { systemModel } from '../system/system-model.ts';
@@ -46,10 +46,10 @@ export function searchSystem(definition: SystemDefinition, role: string, limits:
 /** A capacity that the user has not chosen must not hide a step, so it is doubled as long as it does. */
 function searchWithEnoughCapacity(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
   const { capacity: chosen, order = 'none' } = definition.network ?? {};
-  for (let capacity = chosen ?? usualCapacity(order); ; capacity *= 2) {
+  for (let capacity = chosen ?? defaultNetworkCapacity(order); ; capacity *= 2) {
     const searched = searchGraphs(() => newGraph(definition, role, capacity), limits);
     const mayGrow = chosen === undefined && capacity < MAX_CAPACITY && searched.isExhaustive;
-    if (!mayGrow || !searched.graph.lacksRoom) return searched;
+    if (!mayGrow || !searched.graph.isLimitedByCapacity) return searched;
   }
 }
 

@@ -14,8 +14,8 @@ import { CUT, Space } from '../engine/space.ts';
 import type { GenericStep } from '../engine/steps.ts';
 import { NO_MONITORS } from '../engine/system.ts';
 import type { ModelTables } from '../engine/tables.ts';
-import { endedBy } from '../system/invocations.ts';
-import { type HandlingOf, HeldEvents } from './held-events.ts';
+import { promiseEndedBy } from '../system/invocations.ts';
+import { type HandlingOf, HeldBackEvents } from './held-events.ts';
 import { type Stimulus, stimulusKey } from './stimulus.ts';
 
 /** A party of the role, in one of its states, takes one stimulus. */
@@ -31,14 +31,14 @@ export interface Transition {
 }
 
 /** Labels a step that no party of the role takes. */
-export const SILENT = -1;
+export const NOT_OF_ROLE = -1;
 
 export class StateGraph {
   /** The first transitions are the starts of the role's parties, in their order. */
   readonly transitions: Transition[] = [];
   /** For each expanded state, a flat list of pairs: a target state, and a transition's number or NOT_OF_ROLE. State 0 is the initial one. */
   readonly edges: (Int32Array | undefined)[] = [];
-  readonly held: HeldEvents;
+  readonly heldBackEvents: HeldBackEvents;
   private readonly space: Space;
   private readonly tables: ModelTables;
   /** The engine's numbers of the role's parties. */
@@ -59,7 +59,7 @@ export class StateGraph {
     const { tables } = compiled;
     this.tables = tables;
     this.space = new Space(compiled, { isExact: false, symmetry: false, capacity });
-    this.held = new HeldEvents(this.space, handlingOf);
+    this.heldBackEvents = new HeldBackEvents(this.space, handlingOf);
     this.own = model.parties.flatMap((each, party) => (each.role === role ? party : []));
     this.internalEvents = model.parties.map(({ id }) =>
       model.happenings.flatMap((each) =>
@@ -81,12 +81,12 @@ export class StateGraph {
   }
 
   /** True if some party never takes one of its steps, because the network has no room for it. All that would follow is then missing. */
-  get lacksRoom(): boolean {
+  get isLimitedByCapacity(): boolean {
     return [...this.hadRoom.values()].some((byPartyState) => [...byPartyState.values()].includes(false));
   }
 
   /** Returns the parties of a state by role, as conditions see them. */
-  worldOf(state: number): GlobalStateView {
+  partiesByRoleIn(state: number): GlobalStateView {
     const partyStates = this.space.partyStatesOf(this.states[state] as Int32Array);
     const world: Record<string, PartyView[]> = {};
     for (const [party, { role }] of this.tables.parties.entries())
@@ -95,7 +95,7 @@ export class StateGraph {
   }
 
   /** States with the same key are the same to every condition. */
-  worldKey(state: number): string {
+  partyStatesKey(state: number): string {
     return this.space.partyStatesOf(this.states[state] as Int32Array).join();
   }
 
@@ -110,17 +110,17 @@ export class StateGraph {
     if (known !== undefined) return known;
     const { space } = this;
     const state = this.states[number] as Int32Array;
-    space.count = 0;
+    space.successorCount = 0;
     space.expand(state);
     const partyStates = space.partyStatesOf(state).slice();
-    this.held.noteConditions(partyStates);
+    this.heldBackEvents.noteConditions(partyStates);
     const taken: { readonly step: GenericStep; readonly target: number }[] = [];
-    for (let index = 0; index < space.count; index++) {
+    for (let index = 0; index < space.successorCount; index++) {
       const step = space.steps[index] as GenericStep;
       const successor = space.states.subarray(index * space.width, (index + 1) * space.width);
       const isCut = space.results[index] === CUT;
       if (isCut && space.conditions.within?.holds(space.partyStatesOf(successor)) === false) {
-        this.held.noteBeyondWithin(step, partyStates);
+        this.heldBackEvents.noteBeyondWithin(step, partyStates);
         continue;
       }
       this.noteRoom(step, partyStates[step.party] as number, !isCut);
@@ -130,8 +130,8 @@ export class StateGraph {
     for (const { step, target } of taken) {
       const label = this.own.includes(step.party)
         ? this.labelOf(state, step, partyStates[step.party] as number)
-        : SILENT;
-      if (label !== SILENT || target !== number) edges.push(target, label);
+        : NOT_OF_ROLE;
+      if (label !== NOT_OF_ROLE || target !== number) edges.push(target, label);
     }
     for (const party of this.own)
       for (const label of this.idleTransitions(number, party, partyStates[party] as number)) edges.push(number, label);
@@ -166,7 +166,7 @@ export class StateGraph {
     if (label === undefined) {
       const [row] = this.space.effectsOf(state, step).rows;
       const stimulus = row && this.stimulusOf(step, this.tables.events.at(row.event));
-      label = row && stimulus ? this.transition(row.party, row.state, row.next, stimulus) : SILENT;
+      label = row && stimulus ? this.transition(row.party, row.state, row.next, stimulus) : NOT_OF_ROLE;
       byPartyState.set(partyState, label);
     }
     return label;
@@ -181,7 +181,7 @@ export class StateGraph {
       return { kind, timer: { name, ms, event, isNameless } };
     }
     if (kind !== 'happening' || typeof this.tables.model.happenings[what]?.what === 'string') return undefined;
-    return { kind: endedBy(event) === undefined ? 'event' : 'promise', event };
+    return { kind: promiseEndedBy(event) === undefined ? 'event' : 'promise', event };
   }
 
   /**
@@ -223,7 +223,7 @@ export class StateGraph {
 
   private mayHappen(number: number, party: number, { when }: InternalEvent): boolean {
     if (when === undefined) return true;
-    const world = this.worldOf(number);
+    const world = this.partiesByRoleIn(number);
     const index = this.own.indexOf(party);
     const self = world[this.tables.parties[party]?.role ?? '']?.[index] as PartyView;
     return when(world, { ...self, index });

@@ -4,22 +4,23 @@
  */
 import type { Difference } from './difference.ts';
 import { comparedText, fromJsonForm } from './json-form.ts';
-import type { Expected } from './model-party.ts';
+import type { ExpectedReaction } from './model-party.ts';
 import type { Response } from './wire.ts';
 
 /** Stands for the state of the machine among the fields of its context, as it does in `durable`. */
-export const STATE = '$state';
+export const STATE_FIELD = '$state';
 
 const NOTHING = comparedText(undefined);
 
 /** A machine without states has an empty object as its value. */
 export const hasStates = (value: unknown): boolean => comparedText(value) !== '{}';
 
-const fieldText = (field: string, text: string): string => (field === STATE ? `is in ${text}` : `${field} = ${text}`);
+const fieldText = (field: string, text: string): string =>
+  field === STATE_FIELD ? `is in ${text}` : `${field} = ${text}`;
 
 export class ReportedState {
   /** Fields that had a value in the model at a step at which the program did not report them. */
-  readonly hidden = new Set<string>();
+  readonly unreported = new Set<string>();
   /** Reported fields that the model does not have. */
   readonly unknown = new Set<string>();
   private readonly fields: Set<string>;
@@ -34,7 +35,7 @@ export class ReportedState {
   }
 
   /** Compares one step. A field that the program has reported once is compared from then on: if it is left out, it counts as null. */
-  compare({ state }: Expected, response: Response): readonly Difference[] {
+  compare({ state }: ExpectedReaction, response: Response): readonly Difference[] {
     const model = new Map(Object.entries(state.context).map(([field, value]) => [field, comparedText(value)]));
     const program = new Map(
       Object.entries(response.state?.context ?? {}).map(([field, json]) => [field, comparedText(fromJsonForm(json))]),
@@ -42,13 +43,13 @@ export class ReportedState {
     const value = response.state?.value ?? undefined;
     if (hasStates(state.value)) {
       const text = comparedText(state.value);
-      model.set(STATE, text);
-      if (value !== undefined) program.set(STATE, value === state.name ? text : comparedText(value));
+      model.set(STATE_FIELD, text);
+      if (value !== undefined) program.set(STATE_FIELD, value === state.name ? text : comparedText(value));
     }
     this.noteChanges(model);
     for (const field of model.keys()) this.fields.add(field);
     for (const field of program.keys()) (this.fields.has(field) ? this.reported : this.unknown).add(field);
-    for (const [field, text] of model) if (text !== NOTHING && !this.reported.has(field)) this.hidden.add(field);
+    for (const [field, text] of model) if (text !== NOTHING && !this.reported.has(field)) this.unreported.add(field);
     return [...this.reported].flatMap((field): readonly Difference[] => {
       const [wanted = NOTHING, got = NOTHING] = [model.get(field), program.get(field)];
       if (wanted === got) return [];

@@ -4,7 +4,7 @@
  *
  * An *observer* is a machine that watches the parties. It reads a role's state through the event `step.ROLE`, and its context through `context.ROLE`.
  */
-import { handles } from '../../../model/machine/handlers.ts';
+import { hasHandlerForEvent } from '../../../model/machine/handlers.ts';
 import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { Comparison, type RoleInSystem } from './comparison.ts';
@@ -12,7 +12,7 @@ import { ModelParty, PartyMachine, type Seat, seatsOf } from './model-party.ts';
 import { type PartyPath, transitionsIn } from './paths.ts';
 import { fieldsReadBy } from './read-fields.ts';
 import { type SearchedSystem, type SearchLimits, searchSystem } from './search.ts';
-import { STATE } from './state.ts';
+import { STATE_FIELD } from './state.ts';
 import type { PartyTest, Stimulus } from './stimulus.ts';
 import { Suite } from './suite.ts';
 
@@ -61,8 +61,8 @@ export class TestedRole {
   readFields(): ReadonlyMap<string, string> {
     const { properties, observers = {}, time } = this.system;
     const observed = Object.entries(observers).flatMap(([name, machine]) => {
-      const ofState = handles(machine, `step.${this.name}`) ? [STATE] : [];
-      const ofContext = handles(machine, `context.${this.name}`) ? this.fields : [];
+      const ofState = hasHandlerForEvent(machine, `step.${this.name}`) ? [STATE_FIELD] : [];
+      const ofContext = hasHandlerForEvent(machine, `context.${this.name}`) ? this.fields : [];
       return [...ofState, ...ofContext].map((field) => [field, name] as const);
     });
     const claims = modelPropertiesOf(properties as never, time !== undefined);

@@ -3,7 +3,7 @@
  * a *leg*, and each participant a *child* of the group `preparing`. There is no log. A message that was sent stays available, so it may arrive late,
  * again or never. The protocol's faults are the field `mishaps`.
  *
- * A *fact* is a condition on how many children have a tag, which an event's `when` names. An `Alphabet` numbers the observations for the monitors.
+ * A *fact* is a condition on how many children have a tag, which an event's `when` names. An `ObservationCodec` numbers the observations for the monitors.
  * The fairness keys A5 to A7 are the Internet-Draft's assumptions for closure.
  */
 
@@ -13,17 +13,21 @@ import type { AbstractObservation } from '../../../properties/compiled/abstract-
 import type { Property } from '../../../properties/property.ts';
 import {
   type Assembly,
-  type Count,
+  assemblyFieldsWithoutLog,
   type Fact,
   type MachineRole,
-  type Searchable,
-  type Spontaneous,
-  withoutLog,
+  type ModelWithinBounds,
+  type SpontaneousEvent,
+  type TaggedChildCount,
 } from '../../../sims/model-checker/assembly.ts';
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
-import { Alphabet, type ObservationSubject, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
+import {
+  ObservationCodec,
+  type ObservationSubject,
+  type SubjectNames,
+} from '../../../sims/run/observations/alphabet.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
-import type { Happening, OfParticipants } from './model/definition.ts';
+import type { OfParticipants, ProtocolEvent } from './model/definition.ts';
 import type { Part } from './model/parts.ts';
 import { sequenceOfMemoriesMatters } from './sequence-of-memories.ts';
 
@@ -41,7 +45,7 @@ export const searchableProtocol = (
   protocol: ClosedProtocol,
   participants: number,
   faultBudget: 'any number' | 'each once' = 'any number',
-): Searchable => ({
+): ModelWithinBounds => ({
   setting: { participants },
   assembly: (properties) => protocolAssembly(protocol, participants, properties, faultBudget),
   nameOf: participantName,
@@ -54,7 +58,7 @@ export function protocolAssembly(
   faultBudget: 'any number' | 'each once' = 'any number',
 ): Assembly {
   const internalEvents = [...protocol.events, ...protocol.mishaps];
-  const compiled = new (class extends Alphabet {
+  const compiled = new (class extends ObservationCodec {
     protected namesIn({ role }: AbstractObservation, { child }: ObservationSubject): SubjectNames {
       return { composite: protocol.name, party: role === 'child' ? (child ?? role) : role, child };
     }
@@ -62,7 +66,7 @@ export function protocolAssembly(
   const isCounted = faultBudget === 'each once';
   return {
     children: participants,
-    ...withoutLog(),
+    ...assemblyFieldsWithoutLog(),
     addedMessages: protocol.charts.participant.alphabet.map(({ type }) => type),
     head: protocol.charts.coordinator,
     leg: protocol.charts.memory,
@@ -94,7 +98,7 @@ export function protocolAssembly(
   };
 }
 
-type When = NonNullable<Happening['when']>;
+type When = NonNullable<ProtocolEvent['when']>;
 
 const listOf = (when: When): readonly OfParticipants[] => ('of' in when ? [when] : when);
 const factName = (when: When): string => JSON.stringify(when);
@@ -113,7 +117,7 @@ function factsOf(protocol: ClosedProtocol, participants: number): readonly Fact[
 }
 
 /** Returns the range in which the number of participants with the tag must lie. */
-function countOf(condition: OfParticipants, participants: number): Count {
+function countOf(condition: OfParticipants, participants: number): TaggedChildCount {
   const tags = [condition.tag];
   switch (condition.of) {
     case 'every':
@@ -127,7 +131,7 @@ function countOf(condition: OfParticipants, participants: number): Count {
   }
 }
 
-const spontaneous = ({ name, to, event, when }: Happening): Spontaneous => ({
+const spontaneous = ({ name, to, event, when }: ProtocolEvent): SpontaneousEvent => ({
   name,
   at: PLACES[to],
   event: { type: event } as EventObject,

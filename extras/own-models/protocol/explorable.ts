@@ -5,14 +5,14 @@
 
 import * as z from 'zod';
 import { propertySet } from '../../../properties/property-set.ts';
-import type { Explorable } from '../../../sims/model-checker/explorer/explorable.ts';
+import type { ExplorerInput } from '../../../sims/model-checker/explorer/explorable.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { PROTOCOL_FAIRNESS, participantName, protocolAssembly, searchableProtocol } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
 
 export const protocolSettingSchema = z.strictObject({ participants: z.int().min(1).max(8) });
 
-export function protocolExplorable(system: ProtocolSystem, participants: number): Explorable {
+export function protocolExplorable(system: ProtocolSystem, participants: number): ExplorerInput {
   const { protocol } = system.sent;
   const space = new StateSpace(protocolAssembly(protocol, participants, system.properties), { deadMessages: true });
   const mishaps = new Set(protocol.mishaps.map(({ name }) => name));

@@ -14,7 +14,7 @@ import type { MonitorSettings, Property } from '../../../properties/property.ts'
 import { CompiledModel } from '../engine/compiled.ts';
 import { participantName } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
-import type { Happening, OfParticipants } from './model/definition.ts';
+import type { OfParticipants, ProtocolEvent } from './model/definition.ts';
 import { PARTS, type Part } from './model/parts.ts';
 
 const notesName = (place: number): string => `notes of ${participantName(place)}`;
@@ -128,7 +128,7 @@ function translated(
   }
 }
 
-function conditionOf(when: NonNullable<Happening['when']>): StateCondition {
+function conditionOf(when: NonNullable<ProtocolEvent['when']>): StateCondition {
   return ({ memory = [], participant = [] }) => {
     const holds = (condition: OfParticipants): boolean => {
       const { tag } = condition;

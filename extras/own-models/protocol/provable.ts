@@ -7,10 +7,10 @@
  * participant. `unclaimed` lists properties that need not hold, and `unchecked` the handlers whose event never comes.
  */
 
-import type { Summary } from '../../../sims/prover/attempt.ts';
+import type { ViewSummarizer } from '../../../sims/prover/attempt.ts';
 import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import type { ChildPattern, Exclusion, Problem, ViewSituation } from '../../../sims/prover/problem.ts';
-import type { Provable } from '../../../sims/prover/provable.ts';
+import type { ProverInput } from '../../../sims/prover/provable.ts';
 import { childStatePaths, headStatePaths } from '../../../sims/prover/views/view-words.ts';
 import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
 import { conditionsIn, protocolAssembly, searchableProtocol } from './assembly.ts';
@@ -64,12 +64,12 @@ function problemOf(protocol: ClosedProtocol): Problem {
   };
 }
 
-const summarize: Summary = (states, view) => [
+const summarize: ViewSummarizer = (states, view) => [
   `coordinator ${headStatePaths(states, view).join(' and ')}, a participant`,
   childStatePaths(states, view).join(' and '),
 ];
 
-export function provableProtocol(system: ProtocolSystem): Provable {
+export function provableProtocol(system: ProtocolSystem): ProverInput {
   const { protocol } = system.sent;
   const sizes = Array.from({ length: MOST_PARTICIPANTS }, (_, index) => index + 1);
   /** The proof is about any number of participants. A `finally` rule is claimed only for the number in the file, as a quorum may need it. */

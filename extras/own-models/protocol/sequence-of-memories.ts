@@ -3,7 +3,7 @@
  * the other, and a `never` rule is checked after each. If the order can only make the rule's conditions true, or only false, no state in between is
  * worse than the last or the first. Otherwise the sequence matters.
  */
-import { eventOfRow, stateOfRow } from '../../../model/machine/closed-machine.ts';
+import { eventOfRow, stateOfRow } from '../../../model/machine/complete-table.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Condition } from './model/definition.ts';
 

@@ -3,7 +3,7 @@
  * its event may come at any time.
  */
 
-import { harmlessText } from '../../../model/machine/unreachable.ts';
+import { harmlessHandlerWarning } from '../../../model/machine/unreachable.ts';
 import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
 import type { EngineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import { ProtocolSystem } from './system.ts';
@@ -28,7 +28,7 @@ export async function judgeSpareHandlers<Outcome extends Judged>(
   const second = await judging(new ProtocolSystem({ name: system.name, protocol: widened }));
   if (!holds(second)) return { ...first, ...(second.interrupted === true && { interrupted: true }) };
   const { unchecked: _settled, warnings = [], remarks = [], ...result } = first.result;
-  const harmless = spare.map(({ to, event }) => remark('spare-handler', harmlessText(to, event)));
+  const harmless = spare.map(({ to, event }) => remark('spare-handler', harmlessHandlerWarning(to, event)));
   return {
     ...first,
     result: { ...result, warnings: [...warnings, ...textsOf(harmless)], ...remarksField([...remarks, ...harmless]) },

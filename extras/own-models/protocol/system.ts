@@ -13,7 +13,7 @@ import type { PartyNames } from '../../../properties/party-names.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { SystemKind } from '../../../sims/run/systems/kind.ts';
-import { PlainSystem } from '../../../sims/run/systems/plain-system.ts';
+import { SystemWithDefaults } from '../../../sims/run/systems/plain-system.ts';
 import type { CampaignFault, System } from '../../../sims/system.ts';
 import type { CompiledModel } from '../engine/compiled.ts';
 import { campaignFaults } from '../engine/faults.ts';
@@ -24,7 +24,7 @@ import type { ClosedProtocol } from './model/closed-protocol.ts';
 import { compiledModelOf } from './model.ts';
 import { protocolProperty } from './property.ts';
 
-export interface Group {
+export interface ParticipantCount {
   readonly participants: number;
 }
 
@@ -38,7 +38,10 @@ export const MOST_PARTICIPANTS = 8;
 
 const FAILURE_FILE = { format: 'composite-finality/protocol-failure', version: 1 } as const;
 
-export class ProtocolSystem extends PlainSystem<Group, GenericScenario> implements System<Group, GenericScenario> {
+export class ProtocolSystem
+  extends SystemWithDefaults<ParticipantCount, GenericScenario>
+  implements System<ParticipantCount, GenericScenario>
+{
   readonly name: string;
   readonly sent: SentProtocol;
   readonly replayedUnder: string;
@@ -67,7 +70,7 @@ export class ProtocolSystem extends PlainSystem<Group, GenericScenario> implemen
     this.properties = properties.map((each) => protocolProperty(each, initial));
   }
 
-  compiled({ participants }: Group): CompiledModel {
+  compiled({ participants }: ParticipantCount): CompiledModel {
     const model =
       this.models.get(participants) ??
       compiledModelOf(this.sent.protocol, participants, this.properties, this.judgement);
@@ -75,33 +78,33 @@ export class ProtocolSystem extends PlainSystem<Group, GenericScenario> implemen
     return model;
   }
 
-  simulation(group: Group, scenario: GenericScenario): GenericSimulator {
+  simulation(group: ParticipantCount, scenario: GenericScenario): GenericSimulator {
     return new GenericSimulator(this.compiled(group), scenario);
   }
 
-  trace(recorder: Recorder, group: Group, end?: number): readonly Observation[] {
+  trace(recorder: Recorder, group: ParticipantCount, end?: number): readonly Observation[] {
     return this.compiled(group).narration.trace(recorder, end);
   }
 
-  size({ participants }: Group): readonly [number] {
+  size({ participants }: ParticipantCount): readonly [number] {
     return [participants];
   }
 
-  nameOf({ participants }: Group): string {
+  nameOf({ participants }: ParticipantCount): string {
     return `${this.sent.protocol.name}, ${participants} participants`;
   }
 
-  faults(group: Group, scenarios: readonly GenericScenario[]): readonly CampaignFault[] {
+  faults(group: ParticipantCount, scenarios: readonly GenericScenario[]): readonly CampaignFault[] {
     return campaignFaults(this.compiled(group).model, scenarios);
   }
 }
 
-export const PROTOCOL: SystemKind<Group, GenericScenario> = {
+export const PROTOCOL: SystemKind<ParticipantCount, GenericScenario> = {
   name: 'protocol',
   failureFile: FAILURE_FILE,
   act: z.strictObject({ participants: z.int().min(1).max(MOST_PARTICIPANTS) }),
   scenario: genericScenarioSchema,
   propertyIds: null,
-  named: (name: string): Parsed<System<Group, GenericScenario>> =>
+  named: (name: string): Parsed<System<ParticipantCount, GenericScenario>> =>
     refused('/draft', `${name} is a protocol, which only its file says`, `name it: --draft ${name}`),
 };

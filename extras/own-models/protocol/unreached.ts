@@ -1,7 +1,7 @@
 /** Warns of the handlers of a protocol that a complete search has never triggered, since a pass says nothing about them. */
 import { statePathOfKey } from '../../../model/composite/changed-transitions.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
-import { isMarked } from '../../../model/machine/unreachable.ts';
+import { isListedAsUnreachable } from '../../../model/machine/unreachable.ts';
 import type { MachineCoverage } from '../../../properties/results/result.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import { PARTS, type Part } from './model/parts.ts';
@@ -13,12 +13,12 @@ function idleHandlersOf(
   { neverReached, neverTaken }: MachineCoverage,
 ): readonly string[] {
   const table = new MachineTable(protocol.charts[part]);
-  table.close();
+  table.computeAllRows();
   const rows = table.keys.flatMap((key, state) =>
     table.events.flatMap(({ type }, event) => {
       const row = table.row(state, event);
       const outputs = table.outputs[row] ?? [];
-      if (outputs.length === 0 || isMarked(protocol.unreachable, part, type)) return [];
+      if (outputs.length === 0 || isListedAsUnreachable(protocol.unreachable, part, type)) return [];
       const isTaken = !neverReached.includes(key) && !neverTaken.includes(table.rowName(row));
       return { name: `${part} ${statePathOfKey(key)} on ${type}`, handler: JSON.stringify(outputs), isTaken };
     }),

@@ -9,9 +9,9 @@
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { StateSearchOptions } from '../../../sims/model-checker/search/options.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { type Verifiable, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import { type VerificationInput, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
+import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
 import { PROTOCOL_FAIRNESS, searchableProtocol } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
 import { unreachedWarnings } from './unreached.ts';
@@ -27,9 +27,9 @@ const MOST_GRAPH_STATES = 400_000;
 export function* verifyingProtocol(
   system: ProtocolSystem,
   { participants, ...options }: ProtocolVerificationOptions,
-): Slices<Verified> {
+): InterruptibleWork<VerificationOutput> {
   const { protocol } = system.sent;
-  const verifiable: Verifiable = {
+  const verifiable: VerificationInput = {
     system,
     name: system.nameOf({ participants }),
     /** Faults are not counted here: each may happen whenever its chart takes it. */

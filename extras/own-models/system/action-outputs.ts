@@ -1,22 +1,22 @@
 /**
  * Translates the recorded actions of an XState machine into outputs for the engine. `send` becomes messages, and `after` and a delayed `raise` become
- * timers. A plain action, which is any function of the user, is never run. Events are `sealed`, which means deeply copied and frozen.
+ * timers. A plain action, which is any function of the user, is never run. Events are `frozenDataCopy`, which means deeply copied and frozen.
  *
  * INVOKED, ABANDONED and ASSIGNED are the actions by which `recording-machine.ts` records the start of a promise, its cancellation, and an
  * assignment. A timer that `stacks` runs beside its earlier starts, and one that `isNameless` cannot be cancelled.
  */
 import type { Chart } from '../../../model/system/chart.ts';
-import { dataText, eventText, sealed } from '../../../model/system/data.ts';
-import type { Sending } from '../../../model/system/messages.ts';
+import { dataText, eventText, frozenDataCopy } from '../../../model/system/data.ts';
+import type { EmittedSend } from '../../../model/system/messages.ts';
 import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
 import { ABANDONED, ASSIGNED, INVOKED, type RecordedAction } from './recording-machine.ts';
-import type { Sightings } from './sightings.ts';
+import type { RoleWarnings } from './role-warnings.ts';
 
 /** The settings of one party. `seen` collects warnings for its role, and `waits` says that it lets unhandled messages wait. */
 export interface MachineParty {
   readonly id: string;
   readonly chart: Chart;
-  readonly seen: Sightings;
+  readonly seen: RoleWarnings;
   readonly input: unknown;
   readonly durable: true | readonly string[];
   /** What the role says of a crash inside a step: false tries such crashes, and undefined only warns of them. It is true if the party cannot crash. */
@@ -28,7 +28,7 @@ export interface MachineParty {
   readonly addressees: (address: string, message: string) => readonly string[];
 }
 
-export const AFTER = 'xstate.after.';
+export const AFTER_EVENT_PREFIX = 'xstate.after.';
 
 const isPlainAction = ({ type, exec }: RecordedAction): boolean => exec !== undefined && !type.startsWith('xstate.');
 
@@ -54,7 +54,7 @@ export function outputsOf(
   switch (type) {
     case 'xstate.emit': {
       if (!isSending(params.event)) return [];
-      const emitted = params.event as unknown as Sending;
+      const emitted = params.event as unknown as EmittedSend;
       const { from = id } = emitted.event;
       if (from !== id)
         throw new TypeError(
@@ -63,7 +63,7 @@ export function outputsOf(
       const event = { ...emitted.event, from };
       dataText(event);
       const ids = emitted.to.flatMap((address) => addressees(address, event.type));
-      const message = sealed(event, keepsOrder);
+      const message = frozenDataCopy(event, keepsOrder);
       return ids.map((to) => ({ type: 'send', to, event: message }));
     }
     case 'xstate.raise': {
@@ -75,7 +75,7 @@ export function outputsOf(
         type: 'arm',
         timer,
         ms: Math.round(delay),
-        event: sealed(event, keepsOrder),
+        event: frozenDataCopy(event, keepsOrder),
         stacks: true,
       } as const;
       return [name === undefined ? { ...start, isNameless: true } : start];
@@ -99,7 +99,7 @@ export function outputsOf(
 
 /** Makes a timer's id readable: `xstate.after.500.(machine).waiting` becomes `500 ms of waiting`. */
 function timerName(id: string, { nodes }: Chart): string {
-  if (!id.startsWith(AFTER)) return id;
+  if (!id.startsWith(AFTER_EVENT_PREFIX)) return id;
   const owner = nodes.find((node) => node.after.some(({ eventType }) => eventType === id));
   const delay = owner?.after.find(({ eventType }) => eventType === id)?.delay;
   const length = typeof delay === 'number' ? `${delay} ms` : String(delay);

@@ -4,7 +4,7 @@
  * author's own object.
  */
 import type { Chart } from '../../../model/system/chart.ts';
-import { dataText, sealed } from '../../../model/system/data.ts';
+import { dataText, frozenDataCopy } from '../../../model/system/data.ts';
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -45,7 +45,7 @@ export class ConstantObjects {
   sealedContext(context: object, keepsOrder: boolean): Record<string, unknown> {
     const sealedField = ([field, value]: [string, unknown]): readonly [string, unknown] => {
       const original = this.objects.get(field)?.get(dataText(value));
-      return [field, original === undefined ? sealed(value, keepsOrder) : frozen(original)];
+      return [field, original === undefined ? frozenDataCopy(value, keepsOrder) : frozen(original)];
     };
     return Object.fromEntries(Object.entries(context).map(sealedField));
   }

@@ -3,7 +3,7 @@
  * accepted if the role lists it as `optional`, or an action assigns it. `strict-data.ts` asks `mayLack` whenever the user's code reads an absent
  * field.
  */
-import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { Chart } from '../../../model/system/chart.ts';
 
 const REMEDY = "if that is meant, list it in the role's `optional`";
@@ -28,7 +28,7 @@ export class ContextFields {
     this.acceptsAll = acceptsAll;
   }
 
-  beginsWith(context: object): void {
+  noteFirstContext(context: object): void {
     for (const field of Object.keys(context)) this.first.add(field);
   }
 
@@ -36,13 +36,13 @@ export class ContextFields {
   checkAssigned(context: object): void {
     for (const field in context) {
       if (this.isSettled(field)) continue;
-      const meant = misspeltName(
+      const meant = intendedNameIfTypo(
         field,
         this.known.filter((each) => each !== field),
       );
       if (meant !== undefined)
         throw new TypeError(
-          `"${field}" is assigned, and the first context lacks it: ${nearestText(field, [meant])}; ${REMEDY}`,
+          `"${field}" is assigned, and the first context lacks it: ${nearestNameAdvice(field, [meant])}; ${REMEDY}`,
         );
       this.added.add(field);
     }
@@ -51,14 +51,14 @@ export class ContextFields {
   /** Says whether code may read this field although a context lacks it. */
   mayLack(field: string): boolean {
     if (this.isSettled(field) || this.chart.assignedFields.includes(field)) return true;
-    if (!this.chart.hasComputedAssignments || misspeltName(field, this.known) !== undefined) return false;
+    if (!this.chart.hasComputedAssignments || intendedNameIfTypo(field, this.known) !== undefined) return false;
     this.awaited.add(field);
     return true;
   }
 
   /** Returns the end of the message about a name that `mayLack` has refused. */
   advice(field: string): string {
-    return `${nearestText(field, this.known)}; ${REMEDY}`;
+    return `${nearestNameAdvice(field, this.known)}; ${REMEDY}`;
   }
 
   /** At the end of a search or campaign, describes the fields that were read, and that no step has assigned. */

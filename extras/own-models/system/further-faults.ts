@@ -1,7 +1,7 @@
 /** Makes variants of a system with one more fault. The engine runs them to tell an author which fault would trigger a handler that never ran. */
 import { RESTART } from '../../../model/system/chart.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
-import type { IdleHandler } from '../../../model/system/model.ts';
+import type { UntriggeredHandler } from '../../../model/system/model.ts';
 
 export interface FurtherFault {
   /** The fault as the author would write it. */
@@ -31,7 +31,7 @@ export function furtherFaultsOf(definition: SystemDefinition): readonly FurtherF
 }
 
 /** Returns the system in which the event of this handler may come at any time, and any number of times. `RESTART` comes after a crash. */
-export function withEventOf(definition: SystemDefinition, { role, event }: IdleHandler): SystemDefinition {
+export function withEventOf(definition: SystemDefinition, { role, event }: UntriggeredHandler): SystemDefinition {
   const { roles, faults = {} } = definition;
   if (event === RESTART) return { ...definition, faults: { ...faults, crash: { ...faults.crash, [role]: Infinity } } };
   const others = (roles[role]?.faults ?? []).filter((each) => Object(each).type !== event);

@@ -4,13 +4,13 @@
  */
 
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode } from 'xstate';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { dataText } from '../../../model/system/data.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
 import { type PartyEvent, SystemRefused } from '../../../model/system/model.ts';
 import { ANY_ERROR, errorsFor, mayMissBranch } from './guarded-errors.ts';
 
-export interface Ending {
+export interface PromiseOutcomeEvent {
   readonly name: string;
   /** XState's id of the actor. */
   readonly actor: string;
@@ -33,11 +33,11 @@ function isPromise(logic: unknown): boolean {
  * Returns the endings of all promises. `invokes` may name a promise by its `id`, by its name in `setup()`, or by the state that invokes it. Throws
  * `SystemRefused`.
  */
-export function endingsOf(
+export function promiseOutcomesOf(
   role: string,
   { machine, invokes = {} }: Pick<RoleDefinition<AnyStateMachine>, 'machine' | 'invokes'>,
   nodes: readonly AnyStateNode[],
-): readonly Ending[] {
+): readonly PromiseOutcomeEvent[] {
   const known: string[] = [];
   const endings = nodes.flatMap((node) =>
     node.invoke.flatMap(({ id: actor }, index) => {
@@ -48,7 +48,7 @@ export function endingsOf(
       const logic = typeof src === 'string' ? machine.implementations.actors[src] : src;
       if (logic === undefined && declared === undefined)
         throw new SystemRefused(
-          `${role}: ${place} invokes "${src}", which neither setup() nor \`invokes\` has: ${nearestText(src, Object.keys(machine.implementations.actors))}`,
+          `${role}: ${place} invokes "${src}", which neither setup() nor \`invokes\` has: ${nearestNameAdvice(src, Object.keys(machine.implementations.actors))}`,
         );
       if (logic !== undefined && !isPromise(logic))
         throw new SystemRefused(
@@ -59,7 +59,7 @@ export function endingsOf(
       const { outputs, errors: listed } = declared === undefined ? {} : (invokes[declared] ?? {});
       const errors = listed ?? errorsFor(machine, `xstate.error.actor.${actor}`);
       const label = `${names.length > 1 ? names[0] : 'the promise'}${node.invoke.length > 1 ? ` #${index + 1}` : ''} of ${place}`;
-      const ending = (kind: 'done' | 'error', how: string, data: object): Ending => ({
+      const ending = (kind: 'done' | 'error', how: string, data: object): PromiseOutcomeEvent => ({
         name: `${label} ${how}`,
         actor,
         event: { type: `xstate.${kind}.actor.${actor}`, actorId: actor, ...data },
@@ -79,7 +79,7 @@ export function endingsOf(
   const unknownName = Object.keys(invokes).find((name) => !known.includes(name));
   if (unknownName === undefined) return endings;
   throw new SystemRefused(
-    `${role}: \`invokes\` names "${unknownName}", which no state invokes: ${nearestText(unknownName, known)}`,
+    `${role}: \`invokes\` names "${unknownName}", which no state invokes: ${nearestNameAdvice(unknownName, known)}`,
   );
 }
 
@@ -97,5 +97,5 @@ export function refuseGuardOnUnlistedError(
 }
 
 /** Returns the id of the actor whose end this event is, if it is one. */
-export const endedBy = (event: PartyEvent): string | undefined =>
+export const promiseEndedBy = (event: PartyEvent): string | undefined =>
   'actorId' in event && event.type.startsWith('xstate.') ? String(event.actorId) : undefined;

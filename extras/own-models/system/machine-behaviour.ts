@@ -8,17 +8,18 @@
 import type { AnyMachineSnapshot } from 'xstate';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from '../../../model/system/chart.ts';
-import { dataText, eventText, renamed } from '../../../model/system/data.ts';
+import { dataText, eventText, withPartiesRenamed } from '../../../model/system/data.ts';
 import type { Behaviour, BehaviourReaction, PartyEvent, PartyOutput, StateView } from '../../../model/system/model.ts';
-import { otherOrders, reorderedFields } from '../../../model/system/other-orders.ts';
-import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
+import { countOfOtherOrders, reorderedFields } from '../../../model/system/other-orders.ts';
+import { AFTER_EVENT_PREFIX, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { ConstantObjects } from './constant-objects.ts';
-import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';
+import { assignedOnFastPath } from './fast-path.ts';
+import { promiseEndedBy, refuseGuardOnUnlistedError } from './invocations.ts';
 import {
   type Context,
-  IDLE,
+  keySuffixOf,
   type MachineState,
-  moreOf,
+  NOTHING_RUNNING,
   type Running,
   type TimerStart,
   UNSTARTED,
@@ -27,11 +28,10 @@ import {
 import { hasObjects, withObjectsOf } from './object-identity.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
 import { ABANDONED, INVOKED, type RecordedMachineStep, RecordingMachine } from './recording-machine.ts';
-import { assignedBy } from './short-cut.ts';
 import { viewOf } from './state-view.ts';
 import { type ResultTest, type StepResult, sameAs } from './step-results.ts';
 import { StepSamples } from './step-samples.ts';
-import { countOfObjectReads, strict } from './strict-data.ts';
+import { countOfObjectReads, refusingUnknownFields } from './strict-data.ts';
 import { prefixesOf } from './torn-steps.ts';
 
 /** An event as a machine gets it, the number of other orders of its data, and a cache of the event in those orders. */
@@ -51,7 +51,8 @@ function eventIn(
   given: PreparedEvent,
 ): PartyEvent {
   if (variant === undefined || variant === 'by XState') return given.strict;
-  if (variant === 'with originals') return strict(withObjectsOf(from.originals ?? {}, event), event.type);
+  if (variant === 'with originals')
+    return refusingUnknownFields(withObjectsOf(from.originals ?? {}, event), event.type);
   given.reordered[variant] ??= Object.freeze(reorderedFields(event, variant));
   return given.reordered[variant];
 }
@@ -80,14 +81,14 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     this.checks = new ReactionChecks(party.seen);
     this.constants = new ConstantObjects(party.chart, this.recorder.firstContext);
     party.seen.reached.push(this.recorder.reached);
-    party.seen.fields.beginsWith(this.recorder.firstContext);
+    party.seen.fields.noteFirstContext(this.recorder.firstContext);
   }
 
   start(): BehaviourReaction<MachineState> {
     if (this.first !== undefined) return this.first;
     const { recorder } = this;
     this.first = this.checked(undefined, 'its start', () =>
-      this.reactionOf(IDLE, recorder.begin()),
+      this.reactionOf(NOTHING_RUNNING, recorder.begin()),
     ) as BehaviourReaction<MachineState>;
     if (this.party.atomic === true) return this.first;
     this.started = this.first.state;
@@ -170,10 +171,10 @@ export class MachineBehaviour implements Behaviour<MachineState> {
       const context = { ...recorder.firstContext, ...this.durableOf(from) };
       const back = resumes ? { snapshot: from.snapshot, actions: [] } : recorder.begin(this.strictContext(context));
       const { snapshot, actions } = this.stepByXState(
-        { ...IDLE, snapshot: back.snapshot },
-        strict({ type: RESTART }, RESTART),
+        { ...NOTHING_RUNNING, snapshot: back.snapshot },
+        refusingUnknownFields({ type: RESTART }, RESTART),
       ) ?? { ...back, actions: [] };
-      const reaction = this.reactionWithCrashes(from, { type: RESTART }, resumes ? from : IDLE, {
+      const reaction = this.reactionWithCrashes(from, { type: RESTART }, resumes ? from : NOTHING_RUNNING, {
         snapshot,
         actions: [...back.actions, ...actions],
       });
@@ -196,7 +197,7 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   }
 
   renamed(state: MachineState, names: ReadonlyMap<string, string>): MachineState {
-    return this.stateOf({ ...state.snapshot, context: renamed(state.fields, names) }, state);
+    return this.stateOf({ ...state.snapshot, context: withPartiesRenamed(state.fields, names) }, state);
   }
 
   coverage(): ReturnType<NonNullable<Behaviour['coverage']>> {
@@ -233,7 +234,7 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   private preparedEvent(event: PartyEvent): PreparedEvent {
     let given = this.events.get(event);
     if (given === undefined) {
-      given = { strict: strict(event, event.type), orders: this.ordersOf(event), reordered: [] };
+      given = { strict: refusingUnknownFields(event, event.type), orders: this.ordersOf(event), reordered: [] };
       this.events.set(event, given);
     }
     return given;
@@ -247,7 +248,7 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   ): StepResult {
     if (from.isUnstarted) return event.type === BEGINS.event.type ? this.recorder.begin() : undefined;
     const data = { context: context ?? from.snapshot.context, fields: context ?? from.fields };
-    const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.recorder.reached, data);
+    const assigned = needsXState ? undefined : assignedOnFastPath(from.snapshot, event, this.recorder.reached, data);
     if (assigned === undefined) return this.stepByXState(withContext(from, context), event);
     return assigned === null ? undefined : { assigned };
   }
@@ -263,8 +264,8 @@ export class MachineBehaviour implements Behaviour<MachineState> {
       const isEnough = next !== undefined && !this.followsOriginals;
       return { state: isEnough ? next : this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
     }
-    if (from.isUnstarted) return this.reactionWithCrashes(from, event, IDLE, result);
-    const ended = endedBy(event);
+    if (from.isUnstarted) return this.reactionWithCrashes(from, event, NOTHING_RUNNING, result);
+    const ended = promiseEndedBy(event);
     const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
     return this.reactionWithCrashes(from, event, running, result);
   }
@@ -273,7 +274,7 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     { snapshot, invoked }: Pick<MachineState, 'snapshot' | 'invoked'>,
     event: PartyEvent,
   ): RecordedMachineStep | undefined {
-    const ended = endedBy(event);
+    const ended = promiseEndedBy(event);
     if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
     if (ended !== undefined) refuseGuardOnUnlistedError(this.recorder.machine, snapshot, event);
     const step = this.recorder.take(snapshot, event);
@@ -321,7 +322,8 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     { timers, invoked }: Running,
     { snapshot, actions }: RecordedMachineStep,
   ): BehaviourReaction<MachineState> {
-    if (snapshot.status === 'error') return { state: this.stateOf(snapshot, IDLE), outputs: [], fails: true };
+    if (snapshot.status === 'error')
+      return { state: this.stateOf(snapshot, NOTHING_RUNNING), outputs: [], fails: true };
     const outputs: PartyOutput[] = [];
     for (const action of actions) {
       const { type, params } = action;
@@ -336,7 +338,7 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     for (const output of outputs) {
       if (output.type !== 'arm' && output.type !== 'disarm') continue;
       timers = timers.filter(({ timer }) => timer !== output.timer);
-      if (output.type === 'arm' && output.event.type.startsWith(AFTER)) timers = [...timers, output];
+      if (output.type === 'arm' && output.event.type.startsWith(AFTER_EVENT_PREFIX)) timers = [...timers, output];
     }
     const abandons = actions.flatMap(({ type, params }) => (type === ABANDONED ? (params.id as string) : []));
     const invokes = invoked.flatMap((id) => {
@@ -355,16 +357,16 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   private stateOf(given: AnyMachineSnapshot, running: Running): MachineState {
     const { timers, invoked, isUnstarted } = running;
     const { keepsOrder, seen } = this.party;
-    const more = moreOf(given, running);
+    const more = keySuffixOf(given, running);
     const value = dataText(given.value);
     const key = `${value} ${dataText(given.context, keepsOrder)}${more}`;
     const known = this.known.get(key);
     if (known?.originals !== undefined && this.followsOriginals && !known.hasTrueOriginals)
       Object.assign(known, { originals: given.context, hasTrueOriginals: true });
     if (known !== undefined) return known;
-    if (this.first === undefined) seen.fields.beginsWith(given.context);
+    if (this.first === undefined) seen.fields.noteFirstContext(given.context);
     else seen.fields.checkAssigned(given.context);
-    for (const node of given._nodes) seen.rested.add(node.id);
+    for (const node of given._nodes) seen.statesRestedIn.add(node.id);
     const context = this.constants.sealedContext(given.context, keepsOrder);
     const snapshot = { ...given, context: this.strictContext(context) };
     const state = {
@@ -386,7 +388,7 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   }
 
   private strictContext<Fields extends object>(context: Fields): Fields {
-    return strict(Object.freeze(context), `the context of ${this.party.id}`, this.party.seen.fields);
+    return refusingUnknownFields(Object.freeze(context), `the context of ${this.party.id}`, this.party.seen.fields);
   }
 
   /** Returns the context in its other orders. These lack the slow check for unknown fields; any effect of reading such a field shows as another reaction. */
@@ -412,7 +414,7 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   }
 
   private ordersOf(fields: object): number {
-    return this.party.keepsOrder ? 0 : otherOrders(fields, this.known.size < THOROUGH_STATES);
+    return this.party.keepsOrder ? 0 : countOfOtherOrders(fields, this.known.size < THOROUGH_STATES);
   }
 
   private describeStep(state: MachineState | undefined, event: PartyEvent | string): string {

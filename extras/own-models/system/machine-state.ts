@@ -17,8 +17,8 @@ export interface Running {
   readonly isUnstarted: boolean;
 }
 
-export const IDLE: Running = { timers: [], invoked: [], isUnstarted: false };
-export const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
+export const NOTHING_RUNNING: Running = { timers: [], invoked: [], isUnstarted: false };
+export const UNSTARTED: Running = { ...NOTHING_RUNNING, isUnstarted: true };
 
 export type Context = StateView['context'];
 
@@ -44,7 +44,7 @@ export const withContext = (state: MachineState, context: Context | undefined): 
   context === undefined ? state : { ...state, fields: context, snapshot: { ...state.snapshot, context } };
 
 /** Returns the part of a key that follows the context: history states, timers, promises and status. */
-export function moreOf(
+export function keySuffixOf(
   { historyValue, status }: AnyMachineSnapshot,
   { timers, invoked, isUnstarted }: Running,
 ): string {

@@ -5,7 +5,7 @@
  * `MadeUp` draws the random values. A `RecordingMachine` computes a machine's transitions without running its actions.
  */
 import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate';
-import { idsOf, type PartyEvent } from '../../../model/system/model.ts';
+import { type PartyEvent, partyIdsOfRole } from '../../../model/system/model.ts';
 import type { MadeUp } from './made-up.ts';
 import { type Observer, VIOLATED } from './observer.ts';
 import { RecordingMachine } from './recording-machine.ts';
@@ -26,18 +26,18 @@ function engineFieldsOf(event: PartyEvent, roles: Observer['roles'], madeUp: Mad
   const all = Object.entries(roles);
   const realOr = (field: string, other: string): unknown => (madeUp.pick(2) === 0 ? other : (event[field] ?? other));
   if (kind === 'sent' || kind === 'got') {
-    const ids = all.flatMap(([role, definition]) => idsOf(role, definition));
+    const ids = all.flatMap(([role, definition]) => partyIdsOfRole(role, definition));
     return { from: realOr('from', madeUp.oneOf(ids)), to: realOr('to', madeUp.oneOf(ids)) };
   }
   const [role, definition] = all.find(([each]) => each === name) ?? madeUp.oneOf(all);
-  const party = realOr('party', madeUp.oneOf(idsOf(role, definition)));
+  const party = realOr('party', madeUp.oneOf(partyIdsOfRole(role, definition)));
   if (kind !== 'step') return { party };
   const someState = (): string => stateNameOf(someValueOf(definition.machine.root, madeUp));
   return { party, before: realOr('before', someState()), after: realOr('after', someState()) };
 }
 
 /** Returns a function that tries one random sequence, and says whether it violates the observer. `unseen` has the types of further events that might come. */
-export function walkerOf(
+export function randomObserverTrial(
   { id, chart, roles }: Observer,
   seen: readonly PartyEvent[],
   unseen: readonly string[],
@@ -53,8 +53,8 @@ export function walkerOf(
     const fields = engineFieldsOf(event, roles, madeUp);
     try {
       if (!changesData) return recorder.take(snapshot, { ...fields, ...event }).snapshot;
-      const changed = { ...Object(madeUp.like(event)), ...fields, type: event.type };
-      return recorder.take({ ...snapshot, context: madeUp.like(snapshot.context) }, changed).snapshot;
+      const changed = { ...Object(madeUp.variationOf(event)), ...fields, type: event.type };
+      return recorder.take({ ...snapshot, context: madeUp.variationOf(snapshot.context) }, changed).snapshot;
     } catch {
       /** A made-up event need not be well formed, so an error just skips it. */
       return snapshot;

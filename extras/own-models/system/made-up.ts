@@ -25,11 +25,11 @@ export class MadeUp {
   }
 
   /** Returns the value itself, or another one of its shape. */
-  like(value: unknown): unknown {
+  variationOf(value: unknown): unknown {
     if (this.pick(3) === 0) return value;
     if (value === null || value === undefined) return this.anything();
     if (typeof value === 'boolean') return !value;
-    if (typeof value === 'bigint') return BigInt(Math.trunc(this.like(Number(value)) as number));
+    if (typeof value === 'bigint') return BigInt(Math.trunc(this.variationOf(Number(value)) as number));
     if (typeof value === 'number') return this.oneOf([value - 1, value + 1, 2 * value + 2, this.oneOf(this.numbers)]);
     if (typeof value === 'string') return this.oneOf(this.texts);
     if (Array.isArray(value)) return this.listLike(value);
@@ -44,13 +44,13 @@ export class MadeUp {
   }
 
   private listLike(items: readonly unknown[]): readonly unknown[] {
-    const kept = items.filter(() => this.pick(4) > 0).map((item) => this.like(item));
-    const added = (): unknown => (items.length === 0 ? this.anything() : this.like(this.oneOf(items)));
+    const kept = items.filter(() => this.pick(4) > 0).map((item) => this.variationOf(item));
+    const added = (): unknown => (items.length === 0 ? this.anything() : this.variationOf(this.oneOf(items)));
     return [...kept, ...Array.from({ length: this.oneOf([0, 0, 1, 2, 12]) }, added)];
   }
 
   private entriesLike(entries: readonly (readonly [unknown, unknown])[]): readonly (readonly [unknown, unknown])[] {
     const added = Array.from({ length: this.oneOf([0, 0, 1, 4]) }, () => [this.anything(), entries[0]?.[1]] as const);
-    return [...added, ...entries].map(([key, each]) => [key, this.like(each)]);
+    return [...added, ...entries].map(([key, each]) => [key, this.variationOf(each)]);
   }
 }

@@ -5,7 +5,7 @@
 import { dataText } from '../../../model/system/data.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 
-export const BY_IDENTITY =
+export const IDENTITY_COMPARISON_TEXT =
   'it compares objects by identity, which a state does not keep: compare an id or their contents, such as `context.card.brand === VISA.brand` in place of `context.card === VISA`';
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;

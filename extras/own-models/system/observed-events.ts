@@ -69,7 +69,7 @@ export function bundleOf(step: ObservedStep, observer: Chart): PartyEvent | unde
 
 /** Returns the types of the events that the steps of a role may cause, going by the charts of all roles. Some may be wildcards. */
 export function eventTypesOf(role: string, charts: ReadonlyMap<string, Chart>): readonly string[] {
-  const { sends, computed, handlers } = charts.get(role) as Chart;
+  const { sends, computedActionSources: computed, handlers } = charts.get(role) as Chart;
   const heardAnywhere = [...charts.values()].flatMap((chart) => [...chart.handlers.keys()]);
   const sent = [...sends.map(({ message }) => message), ...(computed.length > 0 ? heardAnywhere : [])];
   return [
@@ -81,5 +81,5 @@ export function eventTypesOf(role: string, charts: ReadonlyMap<string, Chart>): 
 
 const numberOfReceiver = ({ to }: PartyEvent): number => Number(String(to).split(' ').at(-1));
 
-export const unbundled = ({ shows }: PartyEvent): readonly PartyEvent[] =>
+export const eventsInBundle = ({ shows }: PartyEvent): readonly PartyEvent[] =>
   (shows as Batches).flatMap((batch) => [...batch].sort((a, b) => numberOfReceiver(a) - numberOfReceiver(b)));

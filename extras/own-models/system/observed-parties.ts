@@ -6,8 +6,8 @@
  * `got.TYPE` tells an observer that a party has acted on an event, and `sent.TYPE` that it has sent one. A send with `isCall` arrives within the same
  * step.
  */
-import { isHandledBy } from '../../../model/machine/handlers.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { handlerMatchesEvent } from '../../../model/machine/handlers.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
@@ -31,7 +31,9 @@ export const observersOf = ({ observers = {}, roles }: SystemDefinition, keepsOr
 /** Returns why no step reports `got.TYPE`, although some role has a handler for it, or undefined if one may. */
 function whyNeverGot(type: string, { roles }: SystemDefinition, charts: readonly Chart[]): string | undefined {
   const transitions = charts.flatMap(({ nodes }) => nodes.flatMap(transitionsOf));
-  const handling = transitions.filter(({ eventType }) => isHandledBy(eventType, type) || isHandledBy(type, eventType));
+  const handling = transitions.filter(
+    ({ eventType }) => handlerMatchesEvent(eventType, type) || handlerMatchesEvent(type, eventType),
+  );
   if (handling.every(({ target, actions }) => target === undefined && actions.length === 0))
     return `every handler ignores ${type}, so watch "sent.${type}"`;
   const listed = Object.values(roles).flatMap(({ spontaneous = [], faults = [] }) => [...spontaneous, ...faults]);
@@ -42,7 +44,7 @@ function whyNeverGot(type: string, { roles }: SystemDefinition, charts: readonly
   if (arriving.includes(type)) return undefined;
   if (type === RESTART) return 'write "restart.ROLE"';
   const isRaised = charts.some(({ raises }) => raises.includes(type));
-  const mayBeSent = charts.some(({ computed }) => computed.length > 0);
+  const mayBeSent = charts.some(({ computedActionSources: computed }) => computed.length > 0);
   return isRaised && !mayBeSent
     ? `${type} is only raised inside a step, so watch the state or context that it changes`
     : undefined;
@@ -53,7 +55,8 @@ export function refuseUnknownEvents(observer: Observer, definition: SystemDefini
   const charts = chartsOf(definition);
   const coming = [...[...charts.keys()].flatMap((role) => eventTypesOf(role, charts)), ...chart.raises];
   const known = observer.handlersFor(coming);
-  const mayBeRaised = (handler: string): boolean => chart.computed.some((source) => source.includes(handler));
+  const mayBeRaised = (handler: string): boolean =>
+    chart.computedActionSources.some((source) => source.includes(handler));
   const problemOf = (handler: string): string | undefined => {
     if (known.includes(handler))
       return handler.startsWith('got.')
@@ -61,7 +64,7 @@ export function refuseUnknownEvents(observer: Observer, definition: SystemDefini
         : undefined;
     if (mayBeRaised(handler)) return undefined;
     const meant = coming.find((type) => type.endsWith(`.${handler}`));
-    return meant === undefined ? nearestText(handler, coming) : `write "${meant}"`;
+    return meant === undefined ? nearestNameAdvice(handler, coming) : `write "${meant}"`;
   };
   for (const handler of chart.handlers.keys()) {
     const problem = problemOf(handler);

@@ -5,10 +5,10 @@
  * `seen.remarks` maps the text of each warning to its name. A claim with `needsEvent` counts as exercised only if the observer gets an event.
  */
 import type { AnyStateMachine } from 'xstate';
-import { isHandledBy } from '../../../model/machine/handlers.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { handlerMatchesEvent } from '../../../model/machine/handlers.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { Chart, pathOf, transitionsOf } from '../../../model/system/chart.ts';
-import { sealed } from '../../../model/system/data.ts';
+import { frozenDataCopy } from '../../../model/system/data.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
   type Behaviour,
@@ -22,8 +22,8 @@ import {
 import { ContextFields } from './context-fields.ts';
 import { MachineBehaviour } from './machine-behaviour.ts';
 import type { MachineState } from './machine-state.ts';
-import { unbundled } from './observed-events.ts';
-import { Sightings } from './sightings.ts';
+import { eventsInBundle } from './observed-events.ts';
+import { RoleWarnings } from './role-warnings.ts';
 
 export const [VIOLATED, PENDING] = ['violated', 'pending'];
 
@@ -33,12 +33,12 @@ function defectOf(chart: Chart): string | undefined {
   const { nodes, tags, sends } = chart;
   const unknownTag = [...tags].find((tag) => tag !== VIOLATED && tag !== PENDING);
   if (unknownTag !== undefined)
-    return `nothing reads the tag "${unknownTag}": ${nearestText(unknownTag, [VIOLATED, PENDING])}`;
+    return `nothing reads the tag "${unknownTag}": ${nearestNameAdvice(unknownTag, [VIOLATED, PENDING])}`;
   if (tags.size === 0) return `it demands nothing: give a state the tag "${VIOLATED}" or "${PENDING}"`;
   if (sends.length > 0 || nodes.some(({ after, invoke }) => after.length + invoke.length > 0)) return ONLY_WATCHES;
   const left = nodes.find((node) => node.tags.includes(VIOLATED) && transitionsOf(node).some(({ target }) => target));
   if (left !== undefined) return `a transition leaves ${pathOf(left)}, but a violation is final: remove it`;
-  return chart.defect();
+  return chart.whyNotRunnable();
 }
 
 /** `react` takes all events of one step at once, as `bundleOf` packs them. */
@@ -46,7 +46,7 @@ export class Observer implements Behaviour<MachineState> {
   /** The observer's id is also its role. No role of the author has a space in its name, so they cannot collide. */
   readonly id: string;
   readonly chart: Chart;
-  readonly seen: Sightings;
+  readonly seen: RoleWarnings;
   /** The roles that it watches. */
   readonly roles: SystemDefinition['roles'];
   private readonly name: string;
@@ -64,7 +64,7 @@ export class Observer implements Behaviour<MachineState> {
     this.roles = roles;
     this.chart = chart;
     this.keepsOrder = keepsOrder;
-    this.seen = new Sightings(id, chart.nodes, new ContextFields(id, chart, [], false));
+    this.seen = new RoleWarnings(id, chart.nodes, new ContextFields(id, chart, [], false));
     const asParty = {
       id,
       chart,
@@ -117,7 +117,7 @@ export class Observer implements Behaviour<MachineState> {
   /** Returns the observer's handlers for events of these types. Handlers and types may be wildcards. */
   handlersFor(types: readonly string[]): readonly string[] {
     return [...this.chart.handlers.keys()].filter((handler) =>
-      types.some((type) => isHandledBy(handler, type) || isHandledBy(type, handler)),
+      types.some((type) => handlerMatchesEvent(handler, type) || handlerMatchesEvent(type, handler)),
     );
   }
 
@@ -129,9 +129,9 @@ export class Observer implements Behaviour<MachineState> {
     const isPending = ({ snapshot }: MachineState): boolean => snapshot.tags.has(PENDING);
     let state = first;
     let hasLeftPending = false;
-    for (const event of unbundled(step)) {
+    for (const event of eventsInBundle(step)) {
       if (state.snapshot.tags.has(VIOLATED)) break;
-      const reaction = this.machine.react(state, sealed(event, this.keepsOrder));
+      const reaction = this.machine.react(state, frozenDataCopy(event, this.keepsOrder));
       if (reaction !== undefined) state = this.withoutOutputs(reaction).state;
       hasLeftPending ||= isPending(first) && !isPending(state);
     }

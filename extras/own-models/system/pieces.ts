@@ -1,5 +1,5 @@
 /** Makes the mutants of a user's system for `finality mutate`. Each lacks one piece: a part of a machine, a durable field, or the `when` of an event. */
-import { omissionsOf, withoutPiece } from '../../../model/machine/omissions.ts';
+import { machineWithOmission, omissionsOf } from '../../../model/machine/omissions.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import type { Model } from '../../../model/system/model.ts';
 
@@ -11,7 +11,7 @@ export function systemPieces(definition: SystemDefinition, model: Model): Readon
   for (const [role, own] of Object.entries<RoleDefinition>(definition.roles)) {
     const { machine } = own;
     const ofMachine = omissionsOf({ config: machine.config, isOwn: true }).map(
-      (omission): Piece => [omission.name, () => ({ machine: withoutPiece(machine, omission) })],
+      (omission): Piece => [omission.name, () => ({ machine: machineWithOmission(machine, omission) })],
     );
     for (const [piece, change] of [...ofMachine, ...durablePieces(role, own, model), ...conditionPieces(own)]) {
       let name = `${role}.${piece}`;

@@ -5,10 +5,15 @@
  * In the result, `isKnown` says that the role lists its ends or has states that tell them, and `isProper` is the author's own function for them.
  */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { type Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
-import { type Ends, type RestingStatus, type StateView, SystemRefused } from '../../../model/system/model.ts';
+import {
+  type DeadlockCriteria,
+  type RestingStatus,
+  type StateView,
+  SystemRefused,
+} from '../../../model/system/model.ts';
 
 /** Returns the active states below a node, outermost first. `value` is XState's value of that node. */
 function activeBelow(node: AnyStateNode, value: unknown): readonly AnyStateNode[] {
@@ -96,12 +101,17 @@ const isBelow = (node: AnyStateNode, ancestor: AnyStateNode): boolean =>
   node.parent !== undefined && (node.parent === ancestor || isBelow(node.parent, ancestor));
 
 /** `faults`: the types of the events that the role lists as faults. It throws `SystemRefused` for a state that the machine lacks. */
-export function endsOf(role: string, chart: Chart, ends: RoleDefinition['ends'], faults: readonly string[]): Ends {
+export function endsOf(
+  role: string,
+  chart: Chart,
+  ends: RoleDefinition['ends'],
+  faults: readonly string[],
+): DeadlockCriteria {
   const { root } = chart.machine;
   const states = chart.paths.slice(1);
   const unknown = typeof ends === 'function' ? undefined : ends?.find((path) => !states.includes(path));
   if (unknown !== undefined)
-    throw new SystemRefused(`${role}: \`ends\` names the state "${unknown}": ${nearestText(unknown, states)}`);
+    throw new SystemRefused(`${role}: \`ends\` names the state "${unknown}": ${nearestNameAdvice(unknown, states)}`);
   const usual = new UsualEnds(chart, faults);
   const restOf = ({ value }: StateView): RestingStatus => {
     const active = activeBelow(root, value);

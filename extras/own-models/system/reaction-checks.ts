@@ -4,11 +4,11 @@
  * machine's original objects. A dependence on order throws `OrderMatters`, upon which the model is rebuilt to keep orders. Any other throws
  * `SystemRefused`.
  */
-import { type AmbientSource, ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
+import { type ClockOrRandom, clockOrRandomProblem, watchingClockAndRandom } from '../../../model/machine/ambient.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
 import { type BehaviourReaction, OrderMatters, type PartyOutput, SystemRefused } from '../../../model/system/model.ts';
-import { BY_IDENTITY } from './object-identity.ts';
-import type { Sightings } from './sightings.ts';
+import { IDENTITY_COMPARISON_TEXT } from './object-identity.ts';
+import type { RoleWarnings } from './role-warnings.ts';
 
 interface Keyed {
   readonly key: string;
@@ -63,11 +63,11 @@ function equalTo(
 }
 
 export class ReactionChecks {
-  private readonly seen: Sightings;
+  private readonly seen: RoleWarnings;
   private computed = 0;
   private trials = 0;
 
-  constructor(seen: Sightings) {
+  constructor(seen: RoleWarnings) {
     this.seen = seen;
   }
 
@@ -79,7 +79,7 @@ export class ReactionChecks {
     const withOriginals = testsIdentity ? computation.withOriginals : undefined;
     let problem: string | undefined;
     try {
-      const { value: reaction, read } = watchingAmbient(computation.first);
+      const { value: reaction, read } = watchingClockAndRandom(computation.first);
       const orders = computation.orders();
       if (repeats + orders + read.length === 0 && withOriginals === undefined) return reaction;
       const isSame = equalTo(reaction);
@@ -93,7 +93,7 @@ export class ReactionChecks {
       if (problem === undefined && !differs(orders, computation.reordered)) {
         if (withOriginals === undefined || !differs(1, withOriginals)) return reaction;
         /** The originals also keep their insertion order, so identity is blamed only if there are no other orders. */
-        if (orders === 0) problem = BY_IDENTITY;
+        if (orders === 0) problem = IDENTITY_COMPARISON_TEXT;
       }
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
@@ -106,10 +106,10 @@ export class ReactionChecks {
     throw problem === undefined ? new OrderMatters(where) : new SystemRefused(`${where}: ${problem}`);
   }
 
-  private ambientProblem(read: readonly AmbientSource[], isSame: () => boolean): string | undefined {
+  private ambientProblem(read: readonly ClockOrRandom[], isSame: () => boolean): string | undefined {
     if (read.length === 0) return undefined;
     for (const source of read) this.seen.ambientSources.add(source);
     const isThorough = ++this.trials <= THOROUGH_TRIALS.first || this.trials % THOROUGH_TRIALS.thenEvery === 0;
-    return ambientProblem(read, isSame, !isThorough);
+    return clockOrRandomProblem(read, isSame, !isThorough);
   }
 }

@@ -9,37 +9,42 @@
 
 import type { AnyStateNode } from 'xstate';
 import type { CompositeFacts, DraftRole } from '../../../model/composite/generic-part.ts';
-import { watchingAmbient } from '../../../model/machine/ambient.ts';
-import { isHandledBy } from '../../../model/machine/handlers.ts';
-import { isMarked, orMark, type Unreachable, unknownMark } from '../../../model/machine/unreachable.ts';
-import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
+import { watchingClockAndRandom } from '../../../model/machine/ambient.ts';
+import { handlerMatchesEvent } from '../../../model/machine/handlers.ts';
+import {
+  adviceToListAsUnreachable,
+  isListedAsUnreachable,
+  type UnreachableEventsByMachine,
+  unknownNameInUnreachable,
+} from '../../../model/machine/unreachable.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { Chart, pathOf, RESTART } from '../../../model/system/chart.ts';
-import { dataText, eventText, sealed } from '../../../model/system/data.ts';
+import { dataText, eventText, frozenDataCopy } from '../../../model/system/data.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
-  type IdleHandler,
   type InternalEvent,
-  idsOf,
   type ModelFault,
   type ModelledParty,
   type PartyCondition,
   type PartyEvent,
+  partyIdsOfRole,
   type SymmetryUnit,
   SystemRefused,
+  type UntriggeredHandler,
 } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
 import { ContextFields } from './context-fields.ts';
 import type { CrashingRole } from './crash-warnings.ts';
 import { idleHandlersOf, type RoleHandlers, triggersOf } from './idle-handlers.ts';
-import { endingsOf } from './invocations.ts';
+import { promiseOutcomesOf } from './invocations.ts';
 import { MachineBehaviour } from './machine-behaviour.ts';
 import { endsOf } from './proper-ends.ts';
-import { Sightings } from './sightings.ts';
+import { RoleWarnings } from './role-warnings.ts';
 import { notingReads, readsOthersText } from './when-reads.ts';
 
-export interface Cast {
-  readonly sightings: readonly Sightings[];
-  readonly idleHandlers: () => readonly IdleHandler[];
+export interface PartiesOfRoles {
+  readonly roleWarnings: readonly RoleWarnings[];
+  readonly idleHandlers: () => readonly UntriggeredHandler[];
   readonly parties: readonly ModelledParty[];
   readonly happenings: readonly InternalEvent[];
   /** The faults that were passed in, followed by those of the roles. */
@@ -47,7 +52,7 @@ export interface Cast {
   readonly symmetric: readonly (readonly SymmetryUnit[])[];
 }
 
-export interface CastOptions {
+export interface PartiesOfRolesOptions {
   readonly crashes?: SystemDefinition['faults'];
   /** The roles that are built elsewhere, with the ids of their parties. They may send anything. */
   readonly others?: Readonly<Record<string, readonly string[]>>;
@@ -56,7 +61,7 @@ export interface CastOptions {
   /** A mutant lacks a piece on purpose, so its handlers and messages need not fit together. */
   readonly isMutant?: boolean;
   readonly keepsOrder?: boolean;
-  readonly unreachable?: Unreachable | undefined;
+  readonly unreachable?: UnreachableEventsByMachine | undefined;
   /** Only the roles of a draft have a composite. */
   readonly composite?: CompositeFacts;
 }
@@ -64,29 +69,34 @@ export interface CastOptions {
 type Roles = Readonly<Record<string, DraftRole>>;
 
 /** Throws `SystemRefused` for a mistake in the roles. */
-export function castOf(roles: Roles, options: CastOptions = {}): Cast {
+export function buildPartiesOfRoles(roles: Roles, options: PartiesOfRolesOptions = {}): PartiesOfRoles {
   const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable, composite } = options;
   const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
   const addresses = new AddressBook(roles, others, isMutant ? new Map() : charts);
   const faults = [...(options.faults ?? [])];
-  const sightings: Sightings[] = [];
+  const sightings: RoleWarnings[] = [];
   const handlers: RoleHandlers[] = [];
   const parties: ModelledParty[] = [];
   const happenings: InternalEvent[] = [];
   for (const kind of ['crash', 'stop'] as const)
     for (const role of Object.keys(crashes[kind] ?? {}))
       if (!charts.has(role))
-        throw new SystemRefused(`faults.${kind} names "${role}": ${nearestText(role, charts.keys())}`);
+        throw new SystemRefused(`faults.${kind} names "${role}": ${nearestNameAdvice(role, charts.keys())}`);
   const mark = isMutant
     ? undefined
-    : unknownMark(unreachable, new Map([...charts].map(([role, chart]) => [role, triggersOf(chart)])));
+    : unknownNameInUnreachable(unreachable, new Map([...charts].map(([role, chart]) => [role, triggersOf(chart)])));
   if (mark !== undefined) throw new SystemRefused(`${mark.reason}: ${mark.remedy}`);
   for (const [role, definition] of Object.entries(roles)) {
     const chart = charts.get(role) as Chart;
     const defect =
-      chart.defect() ?? (isMutant ? undefined : mismatchedName(role, definition, charts, addresses, unreachable));
+      chart.whyNotRunnable() ??
+      (isMutant ? undefined : mismatchedName(role, definition, charts, addresses, unreachable));
     if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
-    const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
+    const seen = new RoleWarnings(
+      role,
+      chart.nodes,
+      new ContextFields(role, chart, definition.optional ?? [], isMutant),
+    );
     const fault = (name: string, times = Infinity): number =>
       faults.push({ name, ...(times < Infinity && { times }) }) - 1;
     const listed = [...(definition.spontaneous ?? []), ...(definition.faults ?? [])].map(
@@ -101,7 +111,7 @@ export function castOf(roles: Roles, options: CastOptions = {}): Cast {
       const isAmbiguous = 'from' in what && listed.indexOf(name) !== listed.lastIndexOf(name);
       return { ...condition, what, name: isAmbiguous ? `${name} from ${dataText(what.from)}` : name };
     };
-    const endings = endingsOf(role, definition, chart.nodes);
+    const endings = promiseOutcomesOf(role, definition, chart.nodes);
     if (endings.some(({ isGuessed }) => isGuessed))
       seen.remarks.set(
         `a guard of ${role} reads the error of a promise, and only errors with the values that the guards name were tried: list them in \`invokes: { NAME: { errors: […] } }\` of the role`,
@@ -118,7 +128,7 @@ export function castOf(roles: Roles, options: CastOptions = {}): Cast {
       }),
       ...endings.map(({ name, actor, event, isError }) => ({
         name,
-        what: sealed(event, keepsOrder),
+        what: frozenDataCopy(event, keepsOrder),
         ends: actor,
         ...(isError && { fault: fault(`${name} at ${role}`) }),
       })),
@@ -129,7 +139,7 @@ export function castOf(roles: Roles, options: CastOptions = {}): Cast {
     const atomic = own.some(({ what }) => what === 'crash' || (what === 'stop' && definition.atomic === false))
       ? definition.atomic
       : true;
-    for (const [index, id] of idsOf(role, definition).entries()) {
+    for (const [index, id] of partyIdsOfRole(role, definition).entries()) {
       const input = () => definition.input?.(index, id, composite as CompositeFacts);
       const behaviour = behaviourOf({ id, chart, seen, atomic, keepsOrder }, input, definition, addresses);
       parties.push({ id, role, behaviour, letsMessagesWait: definition.unhandled === 'wait', ends });
@@ -147,9 +157,9 @@ export function castOf(roles: Roles, options: CastOptions = {}): Cast {
   }
   const symmetric = Object.entries(roles)
     .filter(([, { symmetric, count = 1 }]) => symmetric === true && count > 1 && !keepsOrder)
-    .map(([role, definition]) => idsOf(role, definition).map((id) => ({ parties: [id] })));
+    .map(([role, definition]) => partyIdsOfRole(role, definition).map((id) => ({ parties: [id] })));
   const idleHandlers = () => (isMutant ? [] : handlers).flatMap((each) => idleHandlersOf(each, unreachable));
-  return { sightings, idleHandlers, parties, happenings, faults, symmetric };
+  return { roleWarnings: sightings, idleHandlers, parties, happenings, faults, symmetric };
 }
 
 function crashingRole(
@@ -171,8 +181,9 @@ function behaviourOf(
 ): MachineBehaviour {
   const { id, seen } = party;
   const { durable = [], unhandled } = role;
-  const addressees = (address: string, message: string): readonly string[] => addresses.addressees(address, message, id);
-  const given = watchingAmbient(input);
+  const addressees = (address: string, message: string): readonly string[] =>
+    addresses.addressees(address, message, id);
+  const given = watchingClockAndRandom(input);
   /** A time in the input is a constant, which matters only if a step compares it with the clock. So only chance is refused here. */
   const chance = given.read.find((source) => source !== 'the clock');
   if (chance !== undefined)
@@ -189,7 +200,7 @@ function behaviourOf(
     durable === true ? undefined : durable.find((field) => !fields.includes(field) && !seen.fields.mayLack(field));
   if (unknown === undefined) return behaviour;
   throw new SystemRefused(
-    `${id}: durable names "${unknown}", which its first context lacks: ${nearestText(unknown, fields)}`,
+    `${id}: durable names "${unknown}", which its first context lacks: ${nearestNameAdvice(unknown, fields)}`,
   );
 }
 
@@ -199,7 +210,7 @@ function readListedEvent(
   keepsOrder = false,
 ): Pick<InternalEvent, 'name' | 'when'> & { readonly what: PartyEvent } {
   const { event, when } = ('type' in given ? { event: given } : given) as { event: PartyEvent; when?: PartyCondition };
-  return { name: eventText(event), what: sealed(event, keepsOrder), ...(when && { when }) };
+  return { name: eventText(event), what: frozenDataCopy(event, keepsOrder), ...(when && { when }) };
 }
 
 /** Resolves an address, which is a role or a party's id. */
@@ -208,8 +219,8 @@ class AddressBook {
   private readonly ids: ReadonlyMap<string, readonly string[]>;
   private readonly charts: ReadonlyMap<string, Chart>;
 
-  constructor(roles: Roles, others: NonNullable<CastOptions['others']>, charts: ReadonlyMap<string, Chart>) {
-    const own = Object.entries(roles).map(([role, definition]) => [role, idsOf(role, definition)] as const);
+  constructor(roles: Roles, others: NonNullable<PartiesOfRolesOptions['others']>, charts: ReadonlyMap<string, Chart>) {
+    const own = Object.entries(roles).map(([role, definition]) => [role, partyIdsOfRole(role, definition)] as const);
     this.ids = new Map([...Object.entries(others), ...own]);
     this.charts = charts;
     this.hasUnknownSenders = Object.keys(others).length > 0;
@@ -223,10 +234,10 @@ class AddressBook {
   misfit(address: string, message: string): string | undefined {
     const role = this.roleOf(address);
     if (role === undefined)
-      return `${message} is sent to "${address}": ${nearestText(String(address), [...this.ids].flat(2))}`;
+      return `${message} is sent to "${address}": ${nearestNameAdvice(String(address), [...this.ids].flat(2))}`;
     const chart = this.charts.get(role);
     if (chart === undefined || chart.hasHandlerFor(message)) return undefined;
-    return `"${message}" is sent to ${role}, where no state has a handler for it: ${nearestText(message, chart.handlers.keys())}`;
+    return `"${message}" is sent to ${role}, where no state has a handler for it: ${nearestNameAdvice(message, chart.handlers.keys())}`;
   }
 
   addressees(address: string, message: string, sender: string): readonly string[] {
@@ -253,9 +264,9 @@ function unsentHandlers(
   const all = [...charts.values()];
   const sent = all.flatMap(({ sends }) => sends).filter(({ to }) => to === undefined || addresses.roleOf(to) === role);
   const coming = [...ownEventsOf(definition, chart), ...sent.map(({ message }) => message), RESTART];
-  const computed = all.flatMap((each) => each.computed);
+  const computed = all.flatMap((each) => each.computedActionSources);
   const isSent = (handler: string): boolean =>
-    coming.some((type) => isHandledBy(handler, type)) || computed.some((text) => text.includes(handler));
+    coming.some((type) => handlerMatchesEvent(handler, type)) || computed.some((text) => text.includes(handler));
   return { coming, handlers: [...chart.handlers.keys()].filter((handler) => !isSent(handler)) };
 }
 
@@ -265,7 +276,7 @@ function mismatchedName(
   definition: DraftRole,
   charts: ReadonlyMap<string, Chart>,
   addresses: AddressBook,
-  unreachable: Unreachable | undefined,
+  unreachable: UnreachableEventsByMachine | undefined,
 ): string | undefined {
   const chart = charts.get(role) as Chart;
   const all = [...charts.values()];
@@ -274,24 +285,25 @@ function mismatchedName(
     if (misfit !== undefined) return misfit;
     if (to === undefined && !addresses.hasUnknownSenders && !all.some((each) => each.hasHandlerFor(message))) {
       const handled = all.flatMap(({ handlers }) => [...handlers.keys()]);
-      return `it sends "${message}", for which no role has a handler: ${nearestText(message, handled)}`;
+      return `it sends "${message}", for which no role has a handler: ${nearestNameAdvice(message, handled)}`;
     }
   }
   const unheard = ownEventsOf(definition, chart).find((type) => !chart.hasHandlerFor(type));
   if (unheard !== undefined)
-    return `no state has a handler for "${unheard}": ${nearestText(unheard, chart.handlers.keys())}`;
+    return `no state has a handler for "${unheard}": ${nearestNameAdvice(unheard, chart.handlers.keys())}`;
   const { coming, handlers } = unsentHandlers(role, definition, charts, addresses);
   /** What other roles or computed actions send is not known here. In that case only a likely misspelling is refused. */
-  const hasUnknownSenders = addresses.hasUnknownSenders || all.some(({ computed }) => computed.length > 0);
+  const hasUnknownSenders =
+    addresses.hasUnknownSenders || all.some(({ computedActionSources: computed }) => computed.length > 0);
   const isMisspelt = (handler: string): boolean => {
     const others = [...coming, ...chart.handlers.keys()].filter((each) => each !== handler);
-    return misspeltName(handler, others) !== undefined;
+    return intendedNameIfTypo(handler, others) !== undefined;
   };
   const deadHandler = handlers.find(
-    (handler) => !isMarked(unreachable, role, handler) && (!hasUnknownSenders || isMisspelt(handler)),
+    (handler) => !isListedAsUnreachable(unreachable, role, handler) && (!hasUnknownSenders || isMisspelt(handler)),
   );
   if (deadHandler === undefined) return undefined;
   const place = pathOf(chart.handlers.get(deadHandler) as AnyStateNode);
-  const mark = addresses.hasUnknownSenders ? '' : `; ${orMark(role, deadHandler)}`;
-  return `nothing sends "${deadHandler}", for which ${place} has a handler, and it is not in spontaneous or faults: ${nearestText(deadHandler, coming)}${mark}`;
+  const mark = addresses.hasUnknownSenders ? '' : `; ${adviceToListAsUnreachable(role, deadHandler)}`;
+  return `nothing sends "${deadHandler}", for which ${place} has a handler, and it is not in spontaneous or faults: ${nearestNameAdvice(deadHandler, coming)}${mark}`;
 }

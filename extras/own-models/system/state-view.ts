@@ -2,15 +2,15 @@
  * Builds the view of a machine that a user's conditions get, with `matches`, `hasTag` and `context`. Asking for a state or tag that the machine lacks
  * is an error, since it would make a condition constant.
  *
- * `placeOfKey` turns a JSON list with an XState value into the state's dotted name, and joins parallel regions with " and ". `remarks` maps the text
+ * `dottedPathOfStateKey` turns a JSON list with an XState value into the state's dotted name, and joins parallel regions with " and ". `remarks` maps the text
  * of each warning to its name.
  */
 
 import type { AnyMachineSnapshot } from 'xstate';
-import { placeOfKey } from '../../../model/machine/statechart.ts';
+import { dottedPathOfStateKey } from '../../../model/machine/statechart.ts';
 import { surplusArguments } from '../../../model/machine/surplus.ts';
 import type { ModelNoteName } from '../../../model/model-note.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
 
@@ -33,12 +33,12 @@ export function anyOf<Asked>(
   };
 }
 
-export const stateNameOf = (value: unknown): string => placeOfKey(JSON.stringify([value])) || 'running';
+export const stateNameOf = (value: unknown): string => dottedPathOfStateKey(JSON.stringify([value])) || 'running';
 
 /** Also notes in `seen.askedByConditions` what was asked for, so that a state which steps only pass through can be reported. */
 export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: MachineParty): StateView {
   const refuse = (what: string, name: string, known: Iterable<string>): never => {
-    throw new TypeError(`${id} has no ${what} "${name}": ${nearestText(name, known)}`);
+    throw new TypeError(`${id} has no ${what} "${name}": ${nearestNameAdvice(name, known)}`);
   };
   const { paths } = chart;
   const answers = new Map<unknown, boolean>();
@@ -50,7 +50,7 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
     hasTag: anyOf(
       'hasTag',
       (tag: string) => {
-        seen.asked.add(`the tag ${tag}`);
+        seen.askedByConditions.add(`the tag ${tag}`);
         return snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags));
       },
       seen.remarks,
@@ -60,12 +60,12 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
       (value: unknown) => {
         const known = answers.get(value);
         if (known !== undefined) return known;
-        for (const path of placeOfKey(JSON.stringify([value])).split(' and ')) {
+        for (const path of dottedPathOfStateKey(JSON.stringify([value])).split(' and ')) {
           const meant = paths.filter(
             (each) => `.${each}`.endsWith(`.${path}`) && (each === path || typeof value !== 'string'),
           );
           if (meant.length === 0) refuse('state', path, paths);
-          if (meant.length === 1) seen.asked.add(`the state ${meant[0]}`);
+          if (meant.length === 1) seen.askedByConditions.add(`the state ${meant[0]}`);
         }
         const answer = snapshot.matches(value as never);
         if (typeof value === 'string') answers.set(value, answer);

@@ -2,7 +2,7 @@
  * Compares the raw results of a machine's step, before a reaction is built from them. The checks of a reaction compute it many times, and comparing
  * raw results costs far less than building a state and its key from each. *Sealed* data is deeply copied and frozen.
  */
-import { dataText, isSameData, sealed } from '../../../model/system/data.ts';
+import { dataText, frozenDataCopy, isSameData } from '../../../model/system/data.ts';
 import type { RecordedAction, RecordedMachineStep } from './recording-machine.ts';
 
 /** The result of the fast path: the step has only assigned these fields. */
@@ -46,7 +46,7 @@ function sealedActions(actions: readonly RecordedAction[]): readonly RecordedAct
   } catch {
     return undefined;
   }
-  return actions.map(({ type, exec, params }) => ({ type, exec, params: sealed(params) }));
+  return actions.map(({ type, exec, params }) => ({ type, exec, params: frozenDataCopy(params) }));
 }
 
 /** XState binds the code of its own actions anew each time, so their code is not compared. */

@@ -2,7 +2,7 @@
  * Wraps the data that a user's guards, actions and properties get, such as a context or an event, so that reading a field which it lacks throws.
  * Reads of objects are counted, so that a caller can tell whether the code may have depended on the order inside one.
  */
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { ContextFields } from './context-fields.ts';
 import { hasObjects } from './object-identity.ts';
 
@@ -17,7 +17,7 @@ export function countAsRead(fields: object): void {
 }
 
 /** A misspelt field would be undefined, and make a guard or a property constant. `fields` knows which fields of a context are optional. */
-export const strict = <Data extends object>(data: Data, name: string, fields?: ContextFields): Data =>
+export const refusingUnknownFields = <Data extends object>(data: Data, name: string, fields?: ContextFields): Data =>
   new Proxy(data, {
     get(target, field): unknown {
       if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field)) {
@@ -31,7 +31,7 @@ export const strict = <Data extends object>(data: Data, name: string, fields?: C
         throw new TypeError(
           'the output of a promise is read: list what it may give, in `invokes: { NAME: { outputs: […] } }` of the role',
         );
-      const nearest = nearestText(field, Object.keys(target));
+      const nearest = nearestNameAdvice(field, Object.keys(target));
       throw new TypeError(`${name} has no field "${field}": ${nearest}; if it may be absent, ask with \`in\` first`);
     },
   });

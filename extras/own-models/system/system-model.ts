@@ -8,31 +8,31 @@
  */
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { refusedWith } from '../../../model/json/schema-problems.ts';
+import { refusedWithZodIssues } from '../../../model/json/schema-problems.ts';
 import { warningsIn } from '../../../model/machine/surplus.ts';
 import { literalsIn } from '../../../model/machine/written-parts.ts';
-import { notesNamed } from '../../../model/model-note.ts';
+import { notesOfKind } from '../../../model/model-note.ts';
 import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { definitionSchema, MAX_PARTIES } from '../../../model/system/definition-schema.ts';
 import {
+  defaultNetworkCapacity,
   type Model,
   OrderMatters,
   repeatsOf,
   type StateCondition,
   SystemRefused,
-  usualCapacity,
 } from '../../../model/system/model.ts';
 import { furtherFaultsOf, withEventOf } from './further-faults.ts';
 import { observersOf, refuseUnknownEvents, withObservers } from './observed-parties.ts';
-import { castOf } from './roles.ts';
-import { caveatsOf } from './sightings.ts';
+import { caveatsOf } from './role-warnings.ts';
+import { buildPartiesOfRoles } from './roles.ts';
 
 const REMEDY = 'see docs/extras/own-models/own-systems.md';
 
 export function readSystem(value: unknown): Parsed<SystemDefinition> {
   const read = definitionSchema.safeParse(value);
-  if (!read.success) return refusedWith(read.error.issues, REMEDY);
+  if (!read.success) return refusedWithZodIssues(read.error.issues, REMEDY);
   const demandsNothing = Object.keys({ ...read.data.properties, ...read.data.observers }).length === 0;
   return demandsNothing
     ? refused('/properties', 'a system needs a property', REMEDY)
@@ -44,11 +44,11 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
   const { roles, network = {}, faults = {}, time, ordered, within, unreachable, properties } = definition;
   const { order = 'none', loses = false, timely = false } = network;
   const links = { order, loses, ...repeatsOf(order, network.repeats ?? false, network.redelivers) };
-  const capacity = network.capacity ?? usualCapacity(order);
+  const capacity = network.capacity ?? defaultNetworkCapacity(order);
   if (time !== undefined && timely)
     return refused('/network/timely', '`time` says already when a timer fires', 'leave `timely` out');
   try {
-    const { sightings, ...cast } = castOf(roles, {
+    const { roleWarnings: sightings, ...cast } = buildPartiesOfRoles(roles, {
       crashes: faults,
       isMutant,
       keepsOrder: ordered === true,
@@ -86,7 +86,7 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
       ...(ordered !== true && {
         remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
       }),
-      warnings: () => [...notesNamed('surplus-argument', remarks.warnings), ...warnings()],
+      warnings: () => [...notesOfKind('surplus-argument', remarks.warnings), ...warnings()],
       literals: () => literalsOf(definition),
       withEventsOf: (handlers) => {
         const model = systemModel(handlers.reduce(withEventOf, definition), name);

@@ -7,7 +7,7 @@
  */
 
 import type { PartyOutput } from '../../../model/system/model.ts';
-import { AFTER, type MachineParty, outputsOf } from './action-outputs.ts';
+import { AFTER_EVENT_PREFIX, type MachineParty, outputsOf } from './action-outputs.ts';
 import { ABANDONED, ASSIGNED, INVOKED, type RecordedAction } from './recording-machine.ts';
 
 export interface Prefix {
@@ -25,7 +25,7 @@ const MAX_IN_STORED_SCHEDULES = 6;
 
 /** XState starts and stops the timers of `after` and the invoked promises by actions of its own. */
 const isImplied = ({ type, params }: RecordedAction): boolean =>
-  type === INVOKED || type === ABANDONED || String(params?.id ?? params?.sendId).startsWith(AFTER);
+  type === INVOKED || type === ABANDONED || String(params?.id ?? params?.sendId).startsWith(AFTER_EVENT_PREFIX);
 
 type Sends = readonly PartyOutput[];
 

@@ -6,7 +6,7 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Address, TcpAddress } from '../../../conformance/io/address.ts';
 
-export type Relay = (bytes: Buffer, into: Socket) => void;
+export type ChunkForwarder = (bytes: Buffer, into: Socket) => void;
 
 export class TcpProxy {
   primary: Address;
@@ -79,7 +79,7 @@ export class TcpProxy {
   }
 
   /** Called for each connection. The result is given every chunk, and passes it on by writing it to `into`. */
-  protected relay(client: Socket): Relay {
+  protected relay(client: Socket): ChunkForwarder {
     return (bytes, into) => {
       if (into !== client || this.state !== 'no replies') into.write(bytes);
     };

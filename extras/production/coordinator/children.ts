@@ -1,7 +1,7 @@
 /** Helps the coordinator to read the children of a `Join`, which is its stored record of one composite. */
 import type { Answer, Child, Join, NamedChild, Promised } from './ports.ts';
 
-export const preparing = ({ composite }: Join): Child[] => composite.children.filter(({ prepare }) => prepare);
+export const preparingChildren = ({ composite }: Join): Child[] => composite.children.filter(({ prepare }) => prepare);
 
 const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
@@ -11,7 +11,7 @@ export function promisedIn({ registerId, key }: Answer, { childId }: Child): Pro
 }
 
 /** Describes children for an alert or a list, with the ids by which an operator can find them. */
-export function named({ promises }: Join, children: readonly Child[]): NamedChild[] {
+export function childrenForOperator({ promises }: Join, children: readonly Child[]): NamedChild[] {
   return children.map(({ childId, sinkId, handle }) => {
     const key = promises?.find((each) => each.childId === childId)?.key;
     /** A child may have been accepted and stored without a handle. */
@@ -21,5 +21,5 @@ export function named({ promises }: Join, children: readonly Child[]): NamedChil
 }
 
 /** Returns the earliest time at which the TTL of a promise can run out, if no child is asked before `askedAt`. */
-export const firstDueTime = (join: Join, askedAt: number): number =>
-  askedAt + Math.min(...preparing(join).map(({ ttlMs }) => ttlMs));
+export const earliestTtlExpiry = (join: Join, askedAt: number): number =>
+  askedAt + Math.min(...preparingChildren(join).map(({ ttlMs }) => ttlMs));

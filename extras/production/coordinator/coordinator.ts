@@ -13,7 +13,7 @@ import type { FromLog, Register } from '../../../conformance/kit/contract/decisi
 import { SettingsWatch, UNSAFE_SETTING } from '../../../conformance/kit/settings-watch.ts';
 import { compositeDigest } from '../../../model/composite/digest.ts';
 import type { CompositeState, Decision } from '../../../model/names.ts';
-import { firstDueTime, named, preparing, promisedIn } from './children.ts';
+import { childrenForOperator, earliestTtlExpiry, preparingChildren, promisedIn } from './children.ts';
 import { FIRST_PAUSE_MS } from './pacing.ts';
 import type { Answer, Child, Composite, Join, Listed, Ports, Receipt } from './ports.ts';
 import { recentlyDecided, restoreDecision } from './recent-decisions.ts';
@@ -125,7 +125,7 @@ export class Coordinator {
     return open.map((join) => ({
       ...registerOf(join.composite),
       state: join.outcome.state,
-      children: named(join, join.composite.children),
+      children: childrenForOperator(join, join.composite.children),
       waitsFor: this.waits.of(join).map(({ what, child }) => ({ what, ...(child && { childId: child.childId }) })),
       ...(join.toSettle && { toSettle: join.toSettle }),
     }));
@@ -182,8 +182,8 @@ export class Coordinator {
   collect(join: Join): Promise<string | undefined> {
     const { clock } = this.ports;
     const { deadlineAt } = join.composite;
-    const missing = new Set(preparing(join));
-    this.dueTimes.set(join, firstDueTime(join, clock.now()));
+    const missing = new Set(preparingChildren(join));
+    this.dueTimes.set(join, earliestTtlExpiry(join, clock.now()));
     return new Promise((resolve) => {
       const end = (reason: string | undefined) => {
         missing.clear();
@@ -305,7 +305,7 @@ export class Coordinator {
   async abort(join: Join, reasonCode: string): Promise<void> {
     this.report(join, 'ABORTED', { reasonCode });
     const ends = ['RELEASED', 'REJECTED', 'NEVER_PREPARED'];
-    await Promise.all(preparing(join).map((child) => this.drive('sink.abort', join, child, ends)));
+    await Promise.all(preparingChildren(join).map((child) => this.drive('sink.abort', join, child, ends)));
   }
 
   /** Drives the children after COMMIT: post-only ones last, and optional ones after that (CEF-COO-10, 12, 13, CEF-PRE-14, CEF-JOIN-08). */
@@ -315,7 +315,7 @@ export class Coordinator {
     const required = join.composite.children.filter((child) => child.required);
     const last = required.filter(({ prepare, childId }) => !prepare && !join.givenUp?.includes(childId));
     const first = required.filter(({ prepare }) => prepare);
-    const posted = await this.post(join, preparing(join));
+    const posted = await this.post(join, preparingChildren(join));
     const hasPosted = (child: Child): boolean => posted.includes(child);
     if (first.every(hasPosted)) posted.push(...(await this.post(join, last)));
     if (saved === 'EFFECTUATED') {
@@ -375,7 +375,7 @@ export class Coordinator {
 
   /** Sends an alert in the background, so that no work waits for the pager or fails with it. */
   alert(join: Join, reasonCode: string, message: string, children = join.composite.children): void {
-    const alert = { ...registerOf(join.composite), reasonCode, message, children: named(join, children) };
+    const alert = { ...registerOf(join.composite), reasonCode, message, children: childrenForOperator(join, children) };
     void this.retry(async () => this.ports.alert(alert));
   }
 

@@ -2,15 +2,20 @@
  * Implements a {@link DecisionLog} on top of the JSON-RPC calls `log.read`, `log.cas` and `log.settings`, for a coordinator whose log is a remote server. A
  * call throws whenever its outcome is not known, and the coordinator then retries. `registerId` is the identity of the log that has responded.
  */
-import { type DecisionLog, type FromLog, type Held, valueIn } from '../../../conformance/kit/contract/decision-log.ts';
+import {
+  type DecisionLog,
+  type FromLog,
+  type Held,
+  valueInLogResponse,
+} from '../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
-import { settingsOver } from '../../../conformance/kit/settings-watch.ts';
+import { settingsInLogResponse } from '../../../conformance/kit/settings-watch.ts';
 
 type RpcResult = Readonly<Record<string, unknown>>;
 
 /** Returns the register's value, also of a retired one, and throws if the response has no valid value. */
 function registerValueIn(answer: RpcResult): Held['value'] {
-  const value = valueIn(answer);
+  const value = valueInLogResponse(answer);
   if (value === undefined) throw new Error(`the log says ${answer.value}`);
   return value;
 }
@@ -19,7 +24,7 @@ const originOf = ({ registerId }: RpcResult): FromLog => (typeof registerId === 
 
 /** `call` must reject with an error that has the `code` of JSON-RPC. */
 export const logOver = (call: (method: string, params: object) => Promise<RpcResult>): DecisionLog => ({
-  settings: () => settingsOver(call('log.settings', {})),
+  settings: () => settingsInLogResponse(call('log.settings', {})),
   async read(register) {
     const answer = await call('log.read', register);
     return { value: registerValueIn(answer), ...originOf(answer) };

@@ -28,14 +28,14 @@ const LONGEST_PAUSE_MS = 8_000;
 const SPACING_MS = 10;
 
 /** What has become of a call so far. `CallThrottle.attempt` keeps the counts. */
-export interface Attempts {
+export interface CallFailureCounts {
   /** A vote that comes after the deadline aborts its composite, while any other call only delays it. */
   readonly isVote: boolean;
   failures: number;
   timeouts: number;
 }
 
-function classOf({ isVote, failures, timeouts }: Attempts): CallClass {
+function classOf({ isVote, failures, timeouts }: CallFailureCounts): CallClass {
   if (failures === 0) return 'first attempt';
   const isEarly = failures <= EARLY_RETRIES;
   if (isEarly && timeouts === 0) return 'early retry after an error';
@@ -59,7 +59,7 @@ export function backoffMs(call: string, failures: number): number {
   return Math.ceil(longest * (1 - jitter / 2));
 }
 
-export class Pacing {
+export class CallThrottle {
   private readonly clock: Ports['clock'];
   /** The parties by sink id. The log and the PED share the entry `undefined`. */
   private readonly parties = new Map<string | undefined, PacedParty>();
@@ -68,7 +68,7 @@ export class Pacing {
     this.clock = clock;
   }
 
-  async attempt<T>(sinkId: string | undefined, attempts: Attempts, call: () => Promise<T>): Promise<T> {
+  async attempt<T>(sinkId: string | undefined, attempts: CallFailureCounts, call: () => Promise<T>): Promise<T> {
     const party = this.partyOf(sinkId);
     const callClass = classOf(attempts);
     const slots = party.slots[callClass] ?? new Slots(MOST_OPEN[callClass]);

@@ -3,7 +3,7 @@
  * minute after its votes were in, an alert is raised. A `Join` is the coordinator's record of one composite, and its `since` is when the votes were in.
  */
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
-import { type Attempts, backoffMs, FIRST_PAUSE_MS, Pacing } from './pacing.ts';
+import { backoffMs, type CallFailureCounts, CallThrottle, FIRST_PAUSE_MS } from './pacing.ts';
 import type { Child, Join, Ports } from './ports.ts';
 
 const ALERT_AFTER_MS = 60_000;
@@ -40,12 +40,12 @@ export class Waits {
   private readonly ports: Ports;
   private readonly alert: Alerting;
   private readonly open = new Map<Join, Set<Wait>>();
-  private readonly pacing: Pacing;
+  private readonly pacing: CallThrottle;
 
   constructor(ports: Ports, alert: Alerting) {
     this.ports = ports;
     this.alert = alert;
-    this.pacing = new Pacing(ports.clock);
+    this.pacing = new CallThrottle(ports.clock);
   }
 
   of(join: Join): readonly Wait[] {
@@ -65,7 +65,7 @@ export class Waits {
     if (reasonCode !== undefined) void this.pause(this.msUntilAlert(join), timer.signal).then(alertOnce);
     const waits = this.open.get(join) ?? new Set<Wait>();
     this.open.set(join, waits.add(wait));
-    const attempts: Attempts = { isVote: what === 'vote', failures: 0, timeouts: 0 };
+    const attempts: CallFailureCounts = { isVote: what === 'vote', failures: 0, timeouts: 0 };
     try {
       for (;;) {
         if (attempts.failures > 0) await this.pause(this.pauseAfter(attempts.failures, wait));

@@ -5,7 +5,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { Client } from 'pg';
 
-export const IS_A_COPY =
+export const COPY_MESSAGE =
   'it is a copy, as a backup is; see "Backups" in docs/extras/production/sidecar.md, and start with --restored';
 
 /** This byte of an SQLite file is 1 without a WAL, and 2 with one. */

@@ -7,10 +7,10 @@
  */
 import type { Client } from 'pg';
 import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
-import { SETTINGS, settingsIn } from '../log/postgres-settings.ts';
+import { durabilitySettingsIn, SETTINGS_QUERY } from '../log/postgres-settings.ts';
 import { connectToPostgres } from '../log/reach.ts';
-import { IS_A_COPY, isCopiedTable } from './copies.ts';
-import { IN_USE } from './sole-writer.ts';
+import { COPY_MESSAGE, isCopiedTable } from './copies.ts';
+import { JOURNAL_IN_USE_MESSAGE } from './sole-writer.ts';
 
 type Store = Required<Omit<JournalStore, 'signOfLoss'>>;
 
@@ -34,7 +34,7 @@ export async function openPostgresJournal(url: string, restored = false): Promis
     await lock(client, `"${table}"`, `"${table}_live"`);
     /** A role that does not own the table may not comment on it. */
     const isCopy = await isCopiedTable(client, `"${table}"`, restored).catch(() => false);
-    const store = (): Store => ({ ...storeIn(client, `"${table}"`), ...(isCopy && { signOfLoss: IS_A_COPY }) });
+    const store = (): Store => ({ ...storeIn(client, `"${table}"`), ...(isCopy && { signOfLoss: COPY_MESSAGE }) });
     const [{ server_encoding: encoding }] = (await client.query('SHOW server_encoding')).rows;
     if (encoding === 'UTF8' || encoding === 'SQL_ASCII') return store();
     const { rows: unescaped } = await client.query<Row>(
@@ -43,7 +43,7 @@ export async function openPostgresJournal(url: string, restored = false): Promis
     return await inAscii(store(), unescaped);
   } catch (error) {
     await client.end();
-    throw Object(error).code === LOCK_NOT_AVAILABLE ? new Error(IN_USE) : error;
+    throw Object(error).code === LOCK_NOT_AVAILABLE ? new Error(JOURNAL_IN_USE_MESSAGE) : error;
   }
 }
 
@@ -91,11 +91,11 @@ function storeIn(client: Client, table: string): Store {
   };
   /** Unlike a read or a write, this query may fail without ending the journal. */
   const settings: Store['settings'] = () => {
-    const shown = last.then(() => client.query(`${SETTINGS}, current_setting('synchronous_commit') AS commit`));
+    const shown = last.then(() => client.query(`${SETTINGS_QUERY}, current_setting('synchronous_commit') AS commit`));
     const before = last;
     last = shown.catch(() => before);
     last.catch(() => {});
-    return shown.then(({ rows }) => settingsIn(rows[0]));
+    return shown.then(({ rows }) => durabilitySettingsIn(rows[0]));
   };
   let heartbeat: NodeJS.Timeout | undefined;
   const lost = new Promise<Error>((resolve) => {

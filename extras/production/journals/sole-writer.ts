@@ -13,7 +13,8 @@ import { join } from 'node:path';
 /** The path of a socket has about a hundred bytes at most. A longer folder is reached through a link. */
 const LONGEST_FOLDER = 80;
 
-export const IN_USE = 'another process has this journal open: stop that one, or give this sink a journal of its own';
+export const JOURNAL_IN_USE_MESSAGE =
+  'another process has this journal open: stop that one, or give this sink a journal of its own';
 
 /** Whether a process listens on the socket. Any doubt counts as alive. */
 const isAlive = (path: string): Promise<boolean> =>
@@ -23,7 +24,7 @@ const isAlive = (path: string): Promise<boolean> =>
   });
 
 /** Takes the lock, and returns the function that releases it. `folder` is an absolute path. `inUse` is the message if another process has the lock. */
-export async function becomeSoleWriter(folder: string, inUse = IN_USE): Promise<() => void> {
+export async function becomeSoleWriter(folder: string, inUse = JOURNAL_IN_USE_MESSAGE): Promise<() => void> {
   const own = randomBytes(8).toString('hex');
   const shortPath = Buffer.byteLength(folder) > LONGEST_FOLDER ? join(tmpdir(), `finality-${own}`) : folder;
   const server = createServer((socket) => socket.destroy()).unref();

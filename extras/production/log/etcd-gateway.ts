@@ -8,7 +8,7 @@ import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { addressText } from '../../../conformance/io/address.ts';
 import { excerpt } from '../../../model/excerpt.ts';
-import { type Connection, SILENT_MS } from './store.ts';
+import { type Connection, DEFAULT_STORE_TIMEOUT_MS } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 const MOST_CONNECTIONS = 64;
@@ -71,7 +71,7 @@ export class EtcdGateway {
   }
 
   private async request(path: string, headers: http.OutgoingHttpHeaders, body?: string): Promise<string> {
-    const { via, server, tls, timeoutMs = SILENT_MS } = this.connection;
+    const { via, server, tls, timeoutMs = DEFAULT_STORE_TIMEOUT_MS } = this.connection;
     const at = server();
     const options = {
       ...(tls === null ? {} : tlsOptions(tls, server)),

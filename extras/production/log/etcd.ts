@@ -7,7 +7,14 @@
 import { sleep } from '../../../conformance/io/clock.ts';
 import type { Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
 import { EtcdGateway } from './etcd-gateway.ts';
-import { closingOnError, IDENTITY, messageOf, type Store, setting, unread } from './store.ts';
+import {
+  checkedSetting,
+  closingOnError,
+  IDENTITY_REGISTER,
+  messageOf,
+  type Store,
+  unreadableSetting,
+} from './store.ts';
 
 const encoded = (text: string): string => Buffer.from(text).toString('base64');
 const isNew = (key: string): object => ({ key, target: 'CREATE', result: 'EQUAL', create_revision: '0' });
@@ -74,14 +81,14 @@ export const ETCD: Store = {
       read: range,
       lasting: {
         async read(register) {
-          const success = [register, IDENTITY].map((each) => ({ request_range: { key: keyOf(each) } }));
+          const success = [register, IDENTITY_REGISTER].map((each) => ({ request_range: { key: keyOf(each) } }));
           const { responses: [own, named] = [] } = await ask<Txn>('kv/txn', { success });
           return { held: heldIn(own?.response_range), identity: heldIn(named?.response_range).writer };
         },
         async write(register, entry, identity) {
           const key = keyOf(register);
           const named = encoded(JSON.stringify({ value: 'ABORT', writer: identity }));
-          const isSame = { key: keyOf(IDENTITY), target: 'VALUE', result: 'EQUAL', value: named };
+          const isSame = { key: keyOf(IDENTITY_REGISTER), target: 'VALUE', result: 'EQUAL', value: named };
           const compare = [isNew(key), identity === undefined ? isNew(isSame.key) : isSame];
           const success = [{ request_put: { key, value: encoded(JSON.stringify(entry)) } }];
           return (await ask<Txn>('kv/txn', { compare, success })).succeeded === true;
@@ -112,9 +119,9 @@ async function fsyncOf(gateway: EtcdGateway, key: string): Promise<Setting> {
     for (let look = 0; look < POLLS; look++, await sleep(POLL_MS))
       if ((await syncs()) > before) return { name: 'fsync', value: 'this node syncs its writes' };
   } catch (error) {
-    return unread('fsync', messageOf(error), 'name a node that serves /metrics at its client port');
+    return unreadableSetting('fsync', messageOf(error), 'name a node that serves /metrics at its client port');
   }
-  return setting(
+  return checkedSetting(
     'fsync',
     'off',
     true,

@@ -2,18 +2,18 @@
  * Joins several endpoints of one store into one production log; open-log.ts uses it if the URL names several. Calls go to one endpoint until it fails, and
  * then to the next. A read tries each in turn, and accepts only one that shows the same identity of the log.
  */
-import { REPLACED } from './pinned.ts';
-import { type Lasting, type LastingStore, messageOf } from './store.ts';
+import { LOG_REPLACED_MESSAGE } from './pinned.ts';
+import { messageOf, type ProductionLogAccess, type ProductionStore } from './store.ts';
 
 export interface Endpoint {
   readonly name: string;
-  open(): Promise<LastingStore>;
+  open(): Promise<ProductionStore>;
 }
 
-export class Failover implements Lasting {
+export class Failover implements ProductionLogAccess {
   private readonly endpoints: readonly Endpoint[];
   /** The stores by the index of their endpoint. One that could not be opened is tried again at its next turn. */
-  private readonly opened = new Map<number, Promise<LastingStore>>();
+  private readonly opened = new Map<number, Promise<ProductionStore>>();
   private current = 0;
   /** The first identity of the log that an endpoint has shown. */
   private identity: string | undefined;
@@ -23,23 +23,23 @@ export class Failover implements Lasting {
   }
 
   /** Opens the first endpoint that works, and throws if none does. */
-  async open(): Promise<LastingStore> {
+  async open(): Promise<ProductionStore> {
     const first = await this.atAny(async (store) => store);
     const settings = () => this.atAny(async (store) => (await store.settings?.()) ?? []);
     return { ...first, lasting: this, settings, close: () => this.close() };
   }
 
-  read(...[register]: Parameters<Lasting['read']>): ReturnType<Lasting['read']> {
+  read(...[register]: Parameters<ProductionLogAccess['read']>): ReturnType<ProductionLogAccess['read']> {
     return this.atAny(async ({ lasting }) => {
       const found = await lasting.read(register);
       this.identity ??= found.identity;
-      if (found.identity !== this.identity) throw new Error(REPLACED);
+      if (found.identity !== this.identity) throw new Error(LOG_REPLACED_MESSAGE);
       return found;
     });
   }
 
   /** A failed write may have taken effect, so it is not retried here: the retry would be reported as refused. */
-  write(...written: Parameters<Lasting['write']>): Promise<boolean> {
+  write(...written: Parameters<ProductionLogAccess['write']>): Promise<boolean> {
     return this.at(this.current, ({ lasting }) => lasting.write(...written));
   }
 
@@ -47,7 +47,7 @@ export class Failover implements Lasting {
     await Promise.allSettled([...this.opened.values()].map(async (store) => (await store).close?.()));
   }
 
-  private async atAny<T>(work: (store: LastingStore) => Promise<T>): Promise<T> {
+  private async atAny<T>(work: (store: ProductionStore) => Promise<T>): Promise<T> {
     const { endpoints, current } = this;
     const reasons: string[] = [];
     for (const offset of endpoints.keys()) {
@@ -61,7 +61,7 @@ export class Failover implements Lasting {
     throw new Error(reasons.join('; '));
   }
 
-  private async at<T>(index: number, work: (store: LastingStore) => Promise<T>): Promise<T> {
+  private async at<T>(index: number, work: (store: ProductionStore) => Promise<T>): Promise<T> {
     try {
       return await work(await this.storeAt(index));
     } catch (error) {
@@ -70,7 +70,7 @@ export class Failover implements Lasting {
     }
   }
 
-  private storeAt(index: number): Promise<LastingStore> {
+  private storeAt(index: number): Promise<ProductionStore> {
     const opening =
       this.opened.get(index) ??
       (this.endpoints[index] as Endpoint).open().catch((error: unknown) => {

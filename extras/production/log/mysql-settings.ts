@@ -3,7 +3,7 @@
  * risk and the remedy if a value is wrong, and `unreadableSetting` stands for a setting that the server did not show.
  */
 import type { Setting } from '../../../conformance/kit/contract/decision-log.ts';
-import { messageOf, setting, unread } from './store.ts';
+import { checkedSetting, messageOf, unreadableSetting } from './store.ts';
 
 type Query = (sql: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
 
@@ -32,15 +32,15 @@ export async function mysqlSettings(query: Query): Promise<readonly Setting[]> {
   );
   const one = (name: string, right: RegExp, risk: string, remedy: string): Setting => {
     const value = all.get(name);
-    if (value === undefined) return unread(name, 'the server does not show it', 'test a server that does');
-    return setting(name, value, !right.test(value), risk, `set ${name} = ${remedy}`);
+    if (value === undefined) return unreadableSetting(name, 'the server does not show it', 'test a server that does');
+    return checkedSetting(name, value, !right.test(value), risk, `set ${name} = ${remedy}`);
   };
   const always = [
     one(FLUSH, /^[13]$/, 'a crash or a power failure forgets the decisions of the last second', '1'),
     one('innodb_doublewrite', /^(ON|DETECT_AND_RECOVER)$/, 'a power failure can damage the table of decisions', 'ON'),
     ...OF_SOME_SERVERS.flatMap(([name, wrong, risk, remedy]) => {
       const value = all.get(name);
-      return value === undefined ? [] : [setting(name, value, wrong.test(value), risk, remedy)];
+      return value === undefined ? [] : [checkedSetting(name, value, wrong.test(value), risk, remedy)];
     }),
     ...debugNoSync(all),
   ];
@@ -59,7 +59,7 @@ function debugNoSync(all: ReadonlyMap<string, string>): readonly Setting[] {
   if (syncs === undefined) return [];
   const isOn = syncs === '0';
   const risk = 'syncs are left out, so a power failure can lose the table of decisions';
-  return [setting('debug_no_sync', isOn ? 'ON' : 'OFF', isOn, risk, 'start the server without --debug-no-sync')];
+  return [checkedSetting('debug_no_sync', isOn ? 'ON' : 'OFF', isOn, risk, 'start the server without --debug-no-sync')];
 }
 
 async function replicasOf(all: ReadonlyMap<string, string>, query: Query): Promise<Setting> {
@@ -68,14 +68,14 @@ async function replicasOf(all: ReadonlyMap<string, string>, query: Query): Promi
   try {
     connected = await countReplicas(all, query);
   } catch (error) {
-    return unread(name, messageOf(error), 'GRANT PROCESS ON *.* TO the user');
+    return unreadableSetting(name, messageOf(error), 'GRANT PROCESS ON *.* TO the user');
   }
   const isWaitedFor =
     all.get('Rpl_semi_sync_source_status') === 'ON' &&
     all.get('rpl_semi_sync_source_wait_point') === 'AFTER_SYNC' &&
     Number(all.get('rpl_semi_sync_source_timeout')) >= LONG_ENOUGH_MS;
   const count = Math.max(0, connected - (isWaitedFor ? Number(all.get('Rpl_semi_sync_source_clients')) : 0));
-  return setting(
+  return checkedSetting(
     name,
     String(count),
     count !== 0,

@@ -7,7 +7,7 @@ import type * as Kv from '@nats-io/kv';
 import { addressText } from '../../../conformance/io/address.ts';
 import { optionalLibrary } from '../../../conformance/io/libraries/optional.ts';
 import type { Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
-import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
+import { checkedSetting, closingOnError, messageOf, type Store, unreadableSetting } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 /** The parts are encoded, since a key of NATS may have only letters, digits and a few signs. */
@@ -115,17 +115,18 @@ export async function syncSetting(version: string, serverId: string, monitor: st
   const name = 'sync_interval';
   const risk = 'a power failure forgets the decisions since the last sync';
   if (/^(1\.|2\.\d\.)/.test(version))
-    return setting(name, '2 minutes, and fixed', true, risk, 'NATS 2.10 and later have sync_interval: always');
+    return checkedSetting(name, '2 minutes, and fixed', true, risk, 'NATS 2.10 and later have sync_interval: always');
   const remedy = "name this server's monitoring port with ?monitor=http://HOST:8222";
-  if (monitor === undefined) return unread(name, 'clients are not shown it', remedy);
+  if (monitor === undefined) return unreadableSetting(name, 'clients are not shown it', remedy);
   try {
     const response = await fetch(new URL('/jsz', monitor), { signal: AbortSignal.timeout(MONITOR_MS) });
     const { server_id: id, config } = (await response.json()) as Jsz;
-    if (id !== serverId || config === undefined) return unread(name, 'the monitor is of another server', remedy);
+    if (id !== serverId || config === undefined)
+      return unreadableSetting(name, 'the monitor is of another server', remedy);
     const isAlways = config.sync_always === true;
     const value = isAlways ? 'always' : `${(config.sync_interval ?? 120e9) / 1e9} s`;
-    return setting(name, value, !isAlways, risk, 'set sync_interval: always in the block jetstream');
+    return checkedSetting(name, value, !isAlways, risk, 'set sync_interval: always in the block jetstream');
   } catch (error) {
-    return unread(name, `the monitor does not answer: ${messageOf(error)}`, remedy);
+    return unreadableSetting(name, `the monitor does not answer: ${messageOf(error)}`, remedy);
   }
 }

@@ -8,10 +8,10 @@ import { within } from '../../../conformance/io/clock.ts';
 import type { DecisionLog } from '../../../conformance/kit/contract/decision-log.ts';
 import { Connector } from './connector.ts';
 import { type Endpoint, Failover } from './failover.ts';
-import { pinned } from './pinned.ts';
+import { withIdentityCheck } from './pinned.ts';
 import { parseLogUrl } from './reach.ts';
-import { openLastingSqlite } from './sqlite-lasting.ts';
-import { IDENTITY, type Lasting, SILENT_MS } from './store.ts';
+import { openProductionSqlite } from './sqlite-lasting.ts';
+import { DEFAULT_STORE_TIMEOUT_MS, IDENTITY_REGISTER, type ProductionLogAccess } from './store.ts';
 
 export type { DecisionLog, Held, Register, Writer, Written } from '../../../conformance/kit/contract/decision-log.ts';
 
@@ -30,8 +30,11 @@ export interface LogOptions {
  * opens the same URL has the same log. A call throws while the store is away, and later calls connect again, at any of its endpoints.
  * It also throws once the store is not the one that was opened.
  */
-export async function openDecisionLog(url: string, { timeoutMs = SILENT_MS }: LogOptions = {}): Promise<DecisionLog> {
-  if (url.startsWith('sqlite:')) return pinned(await openLastingSqlite(url.slice('sqlite:'.length)));
+export async function openDecisionLog(
+  url: string,
+  { timeoutMs = DEFAULT_STORE_TIMEOUT_MS }: LogOptions = {},
+): Promise<DecisionLog> {
+  if (url.startsWith('sqlite:')) return withIdentityCheck(await openProductionSqlite(url.slice('sqlite:'.length)));
   const { store, url: read, transports } = parseLogUrl(url);
   const endpointAt = (at: Address): Endpoint => ({
     name: addressText(at),
@@ -40,7 +43,7 @@ export async function openDecisionLog(url: string, { timeoutMs = SILENT_MS }: Lo
       const opened = await connector.connect((connection) =>
         store.open({ ...connection, timeoutMs }, NAMESPACE, undefined),
       );
-      const lasting = opened.lasting as Lasting;
+      const lasting = opened.lasting as ProductionLogAccess;
       const settings = lasting.settings ?? opened.settings;
       return { name: store.title, version: opened.version, lasting, settings, close: () => opened.close() };
     },
@@ -50,7 +53,7 @@ export async function openDecisionLog(url: string, { timeoutMs = SILENT_MS }: Lo
     ? endpointAt(endpoints[0])
     : new Failover(endpoints.map(endpointAt))
   ).open();
-  return pinned({ ...reached, close: () => within(Promise.resolve(reached.close?.()), CLOSING_MS) });
+  return withIdentityCheck({ ...reached, close: () => within(Promise.resolve(reached.close?.()), CLOSING_MS) });
 }
 
 /**
@@ -59,6 +62,6 @@ export async function openDecisionLog(url: string, { timeoutMs = SILENT_MS }: Lo
  */
 export async function identityOf(log: DecisionLog): Promise<string | undefined> {
   if (log.identity !== undefined) return log.identity;
-  await log.write(IDENTITY, 'ABORT', { name: randomUUID(), role: 'coordinator' });
-  return (await log.read(IDENTITY)).writer;
+  await log.write(IDENTITY_REGISTER, 'ABORT', { name: randomUUID(), role: 'coordinator' });
+  return (await log.read(IDENTITY_REGISTER)).writer;
 }

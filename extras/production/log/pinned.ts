@@ -4,9 +4,9 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { DecisionLog, Held, Register } from '../../../conformance/kit/contract/decision-log.ts';
-import { closingOnError, IDENTITY, type Lasting, type LastingStore } from './store.ts';
+import { closingOnError, IDENTITY_REGISTER, type ProductionLogAccess, type ProductionStore } from './store.ts';
 
-export const REPLACED = 'the decision log was emptied or replaced since it was opened: bring its data back';
+export const LOG_REPLACED_MESSAGE = 'the decision log was emptied or replaced since it was opened: bring its data back';
 
 /** Refuses a name with a lone surrogate. UTF-8 cannot encode that, so two such names would be one register. */
 function checked(register: Register): Register {
@@ -15,7 +15,7 @@ function checked(register: Register): Register {
 }
 
 /** Reads or creates the identity. Each later read and write checks it in the same atomic operation (CEF-TIM-07). */
-export async function pinned(store: LastingStore): Promise<DecisionLog> {
+export async function withIdentityCheck(store: ProductionStore): Promise<DecisionLog> {
   const { lasting, ...about } = store;
   const identity = await closingOnError(
     () => about.close?.(),
@@ -24,7 +24,7 @@ export async function pinned(store: LastingStore): Promise<DecisionLog> {
   async function read(register: Register): Promise<Held> {
     const found = await lasting.read(checked(register));
     if (found.identity === identity) return found.held;
-    throw new Error(REPLACED);
+    throw new Error(LOG_REPLACED_MESSAGE);
   }
   return {
     ...about,
@@ -39,10 +39,10 @@ export async function pinned(store: LastingStore): Promise<DecisionLog> {
   };
 }
 
-async function identityIn(store: Lasting): Promise<string> {
-  const known = (await store.read(IDENTITY)).identity;
-  if (known === undefined) await store.write(IDENTITY, { value: 'ABORT', writer: randomUUID() }, undefined);
-  const identity = known ?? (await store.read(IDENTITY)).identity;
+async function identityIn(store: ProductionLogAccess): Promise<string> {
+  const known = (await store.read(IDENTITY_REGISTER)).identity;
+  if (known === undefined) await store.write(IDENTITY_REGISTER, { value: 'ABORT', writer: randomUUID() }, undefined);
+  const identity = known ?? (await store.read(IDENTITY_REGISTER)).identity;
   if (identity === undefined) throw new Error('the decision log does not keep what is written to it');
   return identity;
 }

@@ -5,8 +5,8 @@
  */
 import type { Pool, PoolClient, PoolConfig, QueryResult } from 'pg';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
-import { SETTINGS, settingsIn } from './postgres-settings.ts';
-import { type Lasting, lastingSql, readIn } from './store.ts';
+import { durabilitySettingsIn, SETTINGS_QUERY } from './postgres-settings.ts';
+import { type ProductionLogAccess, parseRegisterRow, productionLogSql } from './store.ts';
 
 /** Reads and writes each have a pool of this size, so that reads go on while writes wait. */
 const CONNECTIONS = 8;
@@ -24,12 +24,12 @@ const TAKE_PLACE = `SELECT FROM generate_series(1, greatest(4, current_setting('
 
 type SqlRow = Readonly<Record<string, unknown>>;
 
-export function lastingIn(
+export function postgresLogAccess(
   poolOf: (config: PoolConfig) => Pool,
   quoted: (text: string) => string,
   table: string,
   timeoutMs: number,
-): Required<Lasting> & { close(): Promise<unknown> } {
+): Required<ProductionLogAccess> & { close(): Promise<unknown> } {
   const config = { max: CONNECTIONS, connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
   const [readers, writers] = [poolOf(config), poolOf(config)];
 
@@ -40,10 +40,10 @@ export function lastingIn(
     return results[1]?.rows[0];
   }
 
-  function sqlWith(...values: readonly string[]): ReturnType<typeof lastingSql> {
+  function sqlWith(...values: readonly string[]): ReturnType<typeof productionLogSql> {
     if (values.some((value) => value.includes('\0')))
       throw new Error('the name of this register has a NUL character, which a log in PostgreSQL cannot keep');
-    return lastingSql(table, (number) => quoted(values[number - 1] ?? ''));
+    return productionLogSql(table, (number) => quoted(values[number - 1] ?? ''));
   }
 
   /** Returns whether the row was written, or undefined if no place has become free in time. Nothing was written then. */
@@ -62,7 +62,7 @@ export function lastingIn(
       const { read } = sqlWith(compositeId, compositeDigest);
       const row = await rowOf(readers, `SELECT *, pg_is_in_recovery() AS standby FROM (${read}) AS found`);
       if (row.standby === true) throw new Error('this server has become a standby, which may lack decisions');
-      return readIn(row);
+      return parseRegisterRow(row);
     },
     async write({ compositeId, compositeDigest }, { value, writer }, identity = '') {
       const { writeIf } = sqlWith(compositeId, compositeDigest, value, writer, identity);
@@ -78,7 +78,8 @@ export function lastingIn(
       if (isWritten === undefined) throw new Error('earlier writes still wait at the server: is its standby away?');
       return isWritten;
     },
-    settings: async () => settingsIn((await readers.query(`${SETTINGS}, ${DURABLY} AS commit`)).rows[0]),
+    settings: async () =>
+      durabilitySettingsIn((await readers.query(`${SETTINGS_QUERY}, ${DURABLY} AS commit`)).rows[0]),
     close: () => Promise.all([readers.end(), writers.end()]),
   };
 }

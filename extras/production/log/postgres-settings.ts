@@ -3,7 +3,7 @@
  * `SETTINGS_QUERY`, with a further column `commit` for its `synchronous_commit`, and passes the row to `durabilitySettingsIn`.
  */
 import type { Setting } from '../../../conformance/kit/contract/decision-log.ts';
-import { setting, unread } from './store.ts';
+import { checkedSetting, unreadableSetting } from './store.ts';
 
 /** A backup, an archiver of the WAL and a reader of changes, such as Debezium, are sent the WAL too. No failover promotes them. */
 const IS_NO_STANDBY = `application_name IN ('pg_basebackup', 'pg_receivewal', 'barman_receive_wal', 'barman_streaming_backup')
@@ -17,7 +17,7 @@ const MAY_BE_AWAITED = `application_name <> 'pg_basebackup' AND current_setting(
  * Every role sees a row for each standby, but only `pg_read_all_stats` sees its state. A standby that is away is known by
  * its slot.
  */
-export const SETTINGS = `SELECT
+export const SETTINGS_QUERY = `SELECT
   current_setting('fsync') AS fsync,
   current_setting('full_page_writes') AS pages,
   current_setting('synchronous_standby_names') AS names,
@@ -29,10 +29,10 @@ type Shown = Readonly<Record<'fsync' | 'pages' | 'commit' | 'names', string>> & 
   readonly away: number;
 };
 
-export function settingsIn(shown: Shown): readonly Setting[] {
+export function durabilitySettingsIn(shown: Shown): readonly Setting[] {
   const { fsync, pages, commit, names, states } = shown;
   const on = (name: string, value: string, isWrong: boolean, risk: string) =>
-    setting(name, value, isWrong, risk, `set ${name} = on`);
+    checkedSetting(name, value, isWrong, risk, `set ${name} = on`);
   return [
     on('fsync', fsync, fsync === 'off', 'a power failure can lose every decision'),
     on('full_page_writes', pages, pages === 'off', 'a power failure can damage the table of decisions'),
@@ -61,8 +61,12 @@ function standbysOf({ names, states, away }: Shown): Setting {
   const beyondAwaited = Math.max(listed, away + states.length) - awaited;
   const count = Math.max(neverAwaited, beyondAwaited);
   if (count === 0 && states.includes('hidden'))
-    return unread(name, 'this role does not see which standbys are waited for', 'GRANT pg_read_all_stats TO the role');
-  return setting(
+    return unreadableSetting(
+      name,
+      'this role does not see which standbys are waited for',
+      'GRANT pg_read_all_stats TO the role',
+    );
+  return checkedSetting(
     name,
     String(count),
     count > 0,

@@ -7,9 +7,9 @@ import { Socket } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import type { Pool, PoolConfig } from 'pg';
 import type { Decision } from '../../../model/names.ts';
-import { lastingIn } from './postgres-lasting.ts';
-import { SETTINGS, settingsIn } from './postgres-settings.ts';
-import { type Connection, closingOnError, SILENT_MS, type Store } from './store.ts';
+import { postgresLogAccess } from './postgres-lasting.ts';
+import { durabilitySettingsIn, SETTINGS_QUERY } from './postgres-settings.ts';
+import { type Connection, closingOnError, DEFAULT_STORE_TIMEOUT_MS, type Store } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 const SOCKET = '.s.PGSQL.';
@@ -59,11 +59,11 @@ export const POSTGRES: Store = {
       const { rows } = await pool.query(`SELECT value, writer FROM ${table} WHERE id = $1 AND digest = $2`, [...key]);
       return rows[0] as { readonly value: Decision; readonly writer: string } | undefined;
     };
-    const { close: closeLasting, ...lasting } = lastingIn(
+    const { close: closeLasting, ...lasting } = postgresLogAccess(
       poolOf,
       pg.escapeLiteral,
       table,
-      connection.timeoutMs ?? SILENT_MS,
+      connection.timeoutMs ?? DEFAULT_STORE_TIMEOUT_MS,
     );
     const INSERT = `INSERT INTO ${table} VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING`;
     return {
@@ -87,7 +87,9 @@ export const POSTGRES: Store = {
       lasting,
       remove: async () => void (await pool.query(`DROP TABLE IF EXISTS ${table}`)),
       settings: async () =>
-        settingsIn((await pool.query(`${SETTINGS}, current_setting('synchronous_commit') AS commit`)).rows[0]),
+        durabilitySettingsIn(
+          (await pool.query(`${SETTINGS_QUERY}, current_setting('synchronous_commit') AS commit`)).rows[0],
+        ),
       close: async () => void (await Promise.all([pool.end(), closeLasting()])),
     };
   },

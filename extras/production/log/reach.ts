@@ -7,13 +7,13 @@ import { Connector } from './connector.ts';
 import { ETCD } from './etcd.ts';
 import { configOf, POSTGRES, refuseStandby } from './postgres.ts';
 import { closingOnError, type Store } from './store.ts';
-import { readStatedTls } from './tls.ts';
+import { readTlsExplicitIfRemote } from './tls.ts';
 import { readUrl } from './url.ts';
 
 /** Parses the URL and its TLS parameters, without connecting. `what` begins the message about a URL that cannot be read. */
 function parseStoreUrl(store: Store, url: string, what: string) {
   const read = readUrl(url, store, process.env);
-  const transports = read.ok ? readStatedTls(read.value, store, process.env) : read;
+  const transports = read.ok ? readTlsExplicitIfRemote(read.value, store, process.env) : read;
   if (!transports.ok || !read.ok) {
     const [problem] = transports.ok ? [] : transports.problems;
     throw new Error(`${what}: ${problem?.reason}; ${problem?.remedy}`);

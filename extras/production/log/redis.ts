@@ -5,7 +5,7 @@
 import type { Redis } from 'ioredis';
 import { optionalLibrary } from '../../../conformance/io/libraries/optional.ts';
 import type { Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
-import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
+import { checkedSetting, closingOnError, messageOf, type Store, unreadableSetting } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 const heldIn = (text: string): Held => JSON.parse(text) as Held;
@@ -113,10 +113,10 @@ async function configOf(redis: Redis, [name, right, remedy, risk]: Config): Prom
   const allow = 'test with a user that may run CONFIG GET (+config|get)';
   try {
     const [, value] = (await redis.config('GET', name)) as readonly string[];
-    if (value === undefined) return unread(name, 'CONFIG GET does not show it', allow);
-    return setting(name, value, !right.test(value), risk, `set ${name} ${remedy}`);
+    if (value === undefined) return unreadableSetting(name, 'CONFIG GET does not show it', allow);
+    return checkedSetting(name, value, !right.test(value), risk, `set ${name} ${remedy}`);
   } catch (error) {
-    return unread(name, messageOf(error), allow);
+    return unreadableSetting(name, messageOf(error), allow);
   }
 }
 
@@ -131,8 +131,8 @@ async function evictionOf(redis: Redis): Promise<Setting> {
 async function replicasOf(redis: Redis): Promise<Setting> {
   const info = await redis.info('replication').catch(messageOf);
   const [, count] = /^connected_slaves:(\d+)/m.exec(info) ?? [];
-  if (count === undefined) return unread('replicas', info, 'test with a user that may run INFO (+info)');
-  return setting(
+  if (count === undefined) return unreadableSetting('replicas', info, 'test with a user that may run INFO (+info)');
+  return checkedSetting(
     'replicas',
     count,
     count !== '0',

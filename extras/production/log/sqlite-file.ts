@@ -32,7 +32,7 @@ export interface SqliteFile {
 /**
  * Creates the file if it is missing, and returns its real path. An existing file is not opened: closing any descriptor of it drops all locks of this process.
  */
-export function createdFile(path: string): string {
+export function ensureFileAndResolve(path: string): string {
   if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600));
   return realpathSync(path);
 }
@@ -71,7 +71,7 @@ export function inTransaction<T>(db: DatabaseSync, work: () => T): T {
 
 /** `schema` runs at every opening, so its statements must be idempotent. */
 export async function openSqliteFile(path: string, mode: JournalMode, schema: string): Promise<SqliteFile> {
-  const file = path === ':memory:' ? undefined : createdFile(path);
+  const file = path === ':memory:' ? undefined : ensureFileAndResolve(path);
   const db = await setUp(() => new DatabaseSync(file ?? path), `${SETTINGS[mode]}; ${schema}`);
   if (file === undefined) return { db, checkInPlace: () => {}, close: () => db[Symbol.dispose]() };
   const folder = openSync(dirname(file), 'r');

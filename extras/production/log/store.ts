@@ -10,10 +10,10 @@ import type { Tls, TlsDefaults } from './tls.ts';
 import type { StoreUrl, UrlDefaults } from './url.ts';
 
 /** This reserved register holds the identity of a production log, as the name of its writer. */
-export const IDENTITY: Register = { compositeId: 'the identity of this log', compositeDigest: 'none' };
+export const IDENTITY_REGISTER: Register = { compositeId: 'the identity of this log', compositeDigest: 'none' };
 
 /** What a production log needs of its store. Each function is one atomic operation, and `identity` is undefined in a new log. */
-export interface Lasting {
+export interface ProductionLogAccess {
   read(register: Register): Promise<{ readonly held: Held; readonly identity: string | undefined }>;
   /** Writes durably if the register is empty and the log has this identity, and returns whether it has written. */
   write(register: Register, entry: Required<Held>, identity: string | undefined): Promise<boolean>;
@@ -22,14 +22,14 @@ export interface Lasting {
 }
 
 /** A store as a running system has opened it. */
-export type LastingStore = Omit<DecisionLog, 'read' | 'write'> & { readonly lasting: Lasting };
+export type ProductionStore = Omit<DecisionLog, 'read' | 'write'> & { readonly lasting: ProductionLogAccess };
 
 /** SQL for {@link ProductionLogAccess}, whose parameters 1 to 5 are id, digest, value, writer and identity. `read` gives exactly one row. */
-export function lastingSql(
+export function productionLogSql(
   table: string,
   parameter: (number: number) => string,
 ): { readonly read: string; writeIf(condition: string): string } {
-  const identity = `SELECT writer FROM ${table} WHERE id = '${IDENTITY.compositeId}' AND digest = '${IDENTITY.compositeDigest}'`;
+  const identity = `SELECT writer FROM ${table} WHERE id = '${IDENTITY_REGISTER.compositeId}' AND digest = '${IDENTITY_REGISTER.compositeDigest}'`;
   const row = `FROM ${table} WHERE id = ${parameter(1)} AND digest = ${parameter(2)}`;
   return {
     read: `SELECT max(value) AS value, max(writer) AS writer, (${identity}) AS identity ${row}`,
@@ -42,7 +42,7 @@ export function lastingSql(
 }
 
 /** Parses the row that `read` of {@link productionLogSql} gives. */
-export function readIn(row: unknown): Awaited<ReturnType<Lasting['read']>> {
+export function parseRegisterRow(row: unknown): Awaited<ReturnType<ProductionLogAccess['read']>> {
   const { value, writer, identity } = Object(row);
   return { held: value === null ? { value: 'EMPTY' } : { value, writer }, identity: identity ?? undefined };
 }
@@ -57,7 +57,7 @@ export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
   /** What the adapter has created, as a person would look for it: `the table finality_log_…`. */
   readonly namespace: string;
   settings(): Promise<readonly Setting[]>;
-  readonly lasting?: Lasting;
+  readonly lasting?: ProductionLogAccess;
   /** Removes all that the adapter has created. It may be called again after an error. */
   remove(): Promise<void>;
   close(): Promise<void>;
@@ -78,7 +78,7 @@ export interface Connection extends Route, Pick<StoreUrl, 'user' | 'password' | 
   readonly timeoutMs?: number;
 }
 
-export const SILENT_MS = 5_000;
+export const DEFAULT_STORE_TIMEOUT_MS = 5_000;
 
 export interface Store extends UrlDefaults, TlsDefaults {
   readonly title: string;
@@ -91,11 +91,11 @@ export interface Store extends UrlDefaults, TlsDefaults {
 }
 
 /** A setting that was read. It carries the risk and the remedy only if its value is wrong. */
-export const setting = (name: string, value: string, isWrong: boolean, risk: string, remedy: string): Setting =>
+export const checkedSetting = (name: string, value: string, isWrong: boolean, risk: string, remedy: string): Setting =>
   isWrong ? { name, value, risk, remedy } : { name, value };
 
 /** A setting that the store did not show. */
-export const unread = (name: string, why: string, remedy: string): Setting => ({
+export const unreadableSetting = (name: string, why: string, remedy: string): Setting => ({
   name,
   value: 'not known',
   unread: why.trim().slice(0, 500),

@@ -112,7 +112,7 @@ export function readTls(
 }
 
 /** Like `readTls`, but a URL that leads to another machine must say whether to use TLS. */
-export const readStatedTls: typeof readTls = (url, store, environment) => {
+export const readTlsExplicitIfRemote: typeof readTls = (url, store, environment) => {
   const transports = readTls(
     url,
     url.endpoints.some(isBeyondLoopback) ? { ...store, transports: [] } : store,

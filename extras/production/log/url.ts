@@ -7,7 +7,7 @@
 
 import type { Address } from '../../../conformance/io/address.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { decoded } from '../../../model/lenient.ts';
+import { decodeUrlPart } from '../../../model/lenient.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -56,9 +56,9 @@ export function readUrl(text: string, defaults: UrlDefaults, environment: Enviro
 
   const named = authority.split(',').map((each) => HOST_AND_PORT.exec(each.trim()) ?? []);
   const hostsNamed =
-    authority === '' || /^:/.test(authority) ? undefined : named.map(([, v6, host]) => decoded(v6 ?? host));
+    authority === '' || /^:/.test(authority) ? undefined : named.map(([, v6, host]) => decodeUrlPart(v6 ?? host));
   const fromEnvironment = (name: string) => environment[defaults.variables?.[name] ?? ''] || undefined;
-  const socket = take('socket', 'socketPath', 'unix_socket', 'path') ?? (isSocket ? decoded(path) : undefined);
+  const socket = take('socket', 'socketPath', 'unix_socket', 'path') ?? (isSocket ? decodeUrlPart(path) : undefined);
   const hostsInQuery = socket === undefined ? take('host')?.split(',') : [socket];
   const hosts = hostsInQuery ?? hostsNamed ?? fromEnvironment('host')?.split(',') ?? defaults.hosts ?? [];
   const ports =
@@ -75,9 +75,9 @@ export function readUrl(text: string, defaults: UrlDefaults, environment: Enviro
 
   const [user, ...password] = (login ?? '').split(':');
   const read = {
-    user: take('user', 'username') ?? decoded(user),
-    password: take('password') ?? decoded(password.join(':')),
-    database: take('dbname', 'database', 'db') ?? (isSocket ? '' : decoded(path.slice(1))),
+    user: take('user', 'username') ?? decodeUrlPart(user),
+    password: take('password') ?? decodeUrlPart(password.join(':')),
+    database: take('dbname', 'database', 'db') ?? (isSocket ? '' : decodeUrlPart(path.slice(1))),
   };
   return parsed({ isEncrypted: ENCRYPTED.test(scheme), endpoints: [first, ...others], ...read, params });
 }

@@ -1,9 +1,9 @@
 /**
  * Implements `composite-finality/sink`, which makes a whole sink of a vendor's four hooks. This file converts the hooks from their public form to the kit's
- * (`kitHooks`), and open.ts does the rest. docs/extras/production/sidecar.md is the manual.
+ * (`adaptVendorHooks`), and open.ts does the rest. docs/extras/production/sidecar.md is the manual.
  */
 
-import { kitHooks, type SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
+import { adaptVendorHooks, type SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
 import type { AnyAct, Hooks } from '../../../conformance/kit/sink/hooks.ts';
 import type { SinkOptions as KitOptions, Sink } from '../../../conformance/kit/sink/options.ts';
 import { type OwnOptions as OwnKitOptions, openSink, openSinkUnderTest } from './open.ts';
@@ -23,7 +23,7 @@ export type OwnOptions<Act = AnyAct> = WithHooks<OwnKitOptions, Act>;
 /** The sink owns its journal, so the journal is closed if the hooks are refused. */
 async function kitHooksOf({ hooks, journal }: OwnOptions): Promise<Hooks> {
   try {
-    return kitHooks(hooks);
+    return adaptVendorHooks(hooks);
   } catch (error) {
     await journal?.close?.();
     throw error;

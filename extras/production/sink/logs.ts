@@ -6,10 +6,10 @@ import type { IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';
 import type { DecisionLog, FromLog, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
 import { Refusal, type RpcError } from '../../../conformance/kit/contract/errors.ts';
-import { settingsOver } from '../../../conformance/kit/settings-watch.ts';
+import { settingsInLogResponse } from '../../../conformance/kit/settings-watch.ts';
 import type { SinkOptions } from '../../../conformance/kit/sink/options.ts';
 
-export interface Callee {
+export interface RpcCallee {
   call(method: string, params: object): Promise<unknown>;
   /** Absent for a log that is given as an object without settings. */
   settings?(): Promise<readonly Setting[]>;
@@ -19,7 +19,7 @@ export interface Callee {
 const MOST_CONNECTIONS = 128;
 
 /** Sends JSON-RPC by POST, over connections that stay open. A user and a password in the URL are sent as credentials. */
-export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> {
+export async function httpCalleeAt(url: string, timeoutMs: number): Promise<RpcCallee> {
   if (!URL.canParse(url)) throw new Error('the URL of the decision log cannot be read: write http://HOST:PORT/PATH');
   const { Agent, request } = await (url.startsWith('https:') ? import('node:https') : import('node:http'));
   const agent = new Agent({ keepAlive: true, timeout: timeoutMs, maxSockets: MOST_CONNECTIONS });
@@ -45,7 +45,7 @@ export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> 
   };
 }
 
-function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
+function calleeOf(log: Exclude<SinkOptions['log'], string>): RpcCallee {
   /** A log may leave its identity out of the response to a write. If its reads have one, a read then supplies it. */
   let hasNamedReads = false;
   const nameIn = (answer: FromLog): string => log.identity ?? answer.registerId ?? '';
@@ -70,16 +70,16 @@ function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
 }
 
 /** Checks the URL now, but opens the store only at the first call that finds it running, so that a sink can post and release while the store is away. */
-async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
+async function calleeInStore(url: string, timeoutMs: number): Promise<RpcCallee> {
   const { openDecisionLog } = await import('../log/open-log.ts');
   if (!url.startsWith('sqlite:')) (await import('../log/reach.ts')).parseLogUrl(url);
   let log: DecisionLog | undefined;
-  let opening: Promise<Callee> | undefined;
-  async function open(): Promise<Callee> {
+  let opening: Promise<RpcCallee> | undefined;
+  async function open(): Promise<RpcCallee> {
     log ??= await openDecisionLog(url, { timeoutMs });
     return calleeOf(log);
   }
-  function opened(): Promise<Callee> {
+  function opened(): Promise<RpcCallee> {
     opening ??= open().catch((error) => {
       opening = undefined;
       throw error;
@@ -94,9 +94,9 @@ async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
 }
 
 /** A log that is given as an object stays open. If it names itself nowhere, it is trusted to be the same one at every start. */
-export async function reachLog(log: SinkOptions['log'], timeoutMs: number): Promise<Callee> {
+export async function calleeForLog(log: SinkOptions['log'], timeoutMs: number): Promise<RpcCallee> {
   if (typeof log !== 'string') return calleeOf(log);
   if (!/^https?:\/\//.test(log)) return calleeInStore(log, timeoutMs);
-  const server = await calleeAt(log, timeoutMs);
-  return { ...server, settings: () => settingsOver(server.call('log.settings', {})) };
+  const server = await httpCalleeAt(log, timeoutMs);
+  return { ...server, settings: () => settingsInLogResponse(server.call('log.settings', {})) };
 }

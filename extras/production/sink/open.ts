@@ -6,7 +6,7 @@
  */
 
 import type { SinkParams } from '../../../conformance/kit/contract/sink-methods.ts';
-import { notNow } from '../../../conformance/kit/sink/answers.ts';
+import { retryableError } from '../../../conformance/kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../../conformance/kit/sink/clock.ts';
 import { OUTCOMES } from '../../../conformance/kit/sink/hooks.ts';
 import { Kit } from '../../../conformance/kit/sink/kit.ts';
@@ -21,7 +21,7 @@ import {
 import { KitUnderTest } from '../../../conformance/kit/sink/under-test.ts';
 import { idSchema } from '../../../model/composite/handle-format.ts';
 import { checkedKeys } from './keys.ts';
-import { type Callee, calleeAt, reachLog } from './logs.ts';
+import { calleeForLog, httpCalleeAt, type RpcCallee } from './logs.ts';
 
 /** The options of a sink under test, which gets its log, keys and clock from the harness. */
 export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock' | 'acceptSettings'> &
@@ -52,7 +52,7 @@ function withTimeout<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
   });
 }
 
-function kitDependenciesOf(options: OwnOptions, log: Callee, alert: KitDependencies['alert']): KitDependencies {
+function kitDependenciesOf(options: OwnOptions, log: RpcCallee, alert: KitDependencies['alert']): KitDependencies {
   const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
   return {
     ...{
@@ -67,7 +67,7 @@ function kitDependenciesOf(options: OwnOptions, log: Callee, alert: KitDependenc
     },
     alertAfterMs: options.alertAfterMs ?? ALERT_AFTER_MS,
     askLog: (method, params) => log.call(method, params),
-    inTime: (answer) => withTimeout(answer, timeoutMs),
+    withTimeout: (answer) => withTimeout(answer, timeoutMs),
     close: async () => void (await Promise.all([journal.close?.(), log.close?.()])),
   };
 }
@@ -90,13 +90,16 @@ async function openKit<K extends Kit>(options: OwnOptions, create: () => Promise
 
 export async function openSink(options: SinkOptions): Promise<Sink> {
   const { journal, acceptSettings = [] } = options;
-  let log: Callee | undefined;
+  let log: RpcCallee | undefined;
   const kit = await openKit(options, async () => {
     const keys = checkedKeys(options.keys);
     if (typeof options.alert !== 'function')
       throw new Error('alert is missing: give a function that tells an operator');
-    log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
-    const made = new Kit({ ...kitDependenciesOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
+    log = await calleeForLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
+    const made = new Kit({
+      ...kitDependenciesOf(options, log, options.alert),
+      isLogAnObject: typeof options.log !== 'string',
+    });
     made.handles.keys = keys;
     made.losses.commitProvesPromise = true;
     made.clock.source = options.clock ?? MACHINE_CLOCK;
@@ -112,9 +115,9 @@ export async function openSink(options: SinkOptions): Promise<Sink> {
 
 /** Opens a sink whose log and keys the harness names later, in `initialize`. */
 export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'system'): Promise<Sink> {
-  let log: Callee | undefined;
-  let world: Callee | undefined;
-  const named: Callee = {
+  let log: RpcCallee | undefined;
+  let world: RpcCallee | undefined;
+  const named: RpcCallee = {
     call: async (method, params) => log?.call(method, params),
     close: async () => void (await Promise.all([log?.close?.(), world?.close?.()])),
   };
@@ -126,13 +129,13 @@ export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'sys
   kit.hasSimulatedProvider = role === 'sink';
   if (role === 'system') kit.clock.source = MACHINE_CLOCK;
   const reach = ({ url }: { readonly url?: string | undefined } = {}) =>
-    url === undefined ? undefined : calleeAt(url, options.timeoutMs ?? TIMEOUT_MS);
+    url === undefined ? undefined : httpCalleeAt(url, options.timeoutMs ?? TIMEOUT_MS);
   async function handle(method: string, params: unknown): Promise<object> {
     if (method === 'initialize') {
       const start = Object(params) as SinkParams<'initialize'>;
       [log, world] = await Promise.all([reach(start.log), reach(start.world)]);
     } else if (log === undefined)
-      throw notNow('NOT_NOW', 'under test, initialize must name the log first', { isDefinite: true });
+      throw retryableError('NOT_NOW', 'under test, initialize must name the log first', { isDefinite: true });
     return kit.handle(method, params);
   }
   return { handle, failed: kit.failed, close: () => kit.close() };

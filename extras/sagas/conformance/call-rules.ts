@@ -6,10 +6,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from './ledger.ts';
-import { idReason, lateInverseReason } from './reasons/calls.ts';
-import { lateReason } from './reasons/ends.ts';
-import { callOf, type SagaTraceHistory, seqsOf } from './reasons/history.ts';
-import { leftReason } from './reasons/violations.ts';
+import { diagnoseLateInverse, diagnoseWrongEffectId } from './reasons/calls.ts';
+import { diagnoseMissedDeadline } from './reasons/ends.ts';
+import { callLabel, type SagaTraceHistory, traceIndexesOf } from './reasons/history.ts';
+import { diagnoseStepNotUndone } from './reasons/violations.ts';
 import type { SagaRunContext } from './run-context.ts';
 
 /** A saga may end this long after its deadline. */
@@ -43,8 +43,8 @@ export class CallRules {
         `${name} is called, and input.${stepLedger.step.when} is not true`,
         reason('saga/skipped-step-called', { step: name }),
       );
-    const isDone = (before?: StepLedger) => before === undefined || before.do.isAccepted || before.effects.length > 0;
-    const early = stepLedger.builtOn.filter((before) => !isDone(ledger.of(before)));
+    const isDone = (before?: StepLedger) => before === undefined || before.do.hasGot200 || before.effects.length > 0;
+    const early = stepLedger.dependencies.filter((before) => !isDone(ledger.stepNamed(before)));
     if (early.length > 0 && stepLedger.effects.length === 0)
       context.reportViolation(
         'CONTRACT-ORDER',
@@ -52,14 +52,18 @@ export class CallRules {
         reason('saga/called-too-soon', { step: name, base: early.join(' and ') }),
       );
     if (context.now() > deadline + DEADLINE_GRACE_MS * context.timeoutFactor)
-      context.reportViolation('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
-    stepLedger.passed ??= { input: body.input };
-    const isPassed = body.input !== undefined || stepLedger.passed.input !== undefined;
-    if (isPassed && !(isDeepStrictEqual(body.input, this.input) && stepLedger.passed.input !== undefined))
+      context.reportViolation(
+        'SAGA-71',
+        `${name} is called after the deadline of the saga`,
+        diagnoseMissedDeadline(this.history),
+      );
+    stepLedger.firstPostBody ??= { input: body.input };
+    const isPassed = body.input !== undefined || stepLedger.firstPostBody.input !== undefined;
+    if (isPassed && !(isDeepStrictEqual(body.input, this.input) && stepLedger.firstPostBody.input !== undefined))
       context.reportViolation(
         'CONTRACT-SERVICES',
         `the POSTs of ${name} do not all carry the input of the saga, unchanged`,
-        reason('saga/input-changed', { step: name }, seqsOf(this.history.last('crashed'))),
+        reason('saga/input-changed', { step: name }, traceIndexesOf(this.history.last('crashed'))),
       );
   }
 
@@ -71,7 +75,7 @@ export class CallRules {
   undo(stepLedger: StepLedger, key: string, { id }: Body): void {
     const { context, ledger } = this;
     const { name, effects, step } = stepLedger;
-    const inverse = callOf(name, true);
+    const inverse = callLabel(name, true);
     this.checkTries(stepLedger, 'undo', inverse);
     if (stepLedger.isSkipped || stepLedger.isReadOnly)
       context.reportViolation(
@@ -81,41 +85,45 @@ export class CallRules {
       );
     else if (step.compensation === undefined)
       context.reportViolation('SAGA-17', `${inverse} is called, and the step has none`);
-    if (stepLedger.spentKeys.has(key))
+    if (stepLedger.bouncedKeys.has(key))
       context.reportViolation(
         'SAGA-33',
         `${inverse} is called under the key of the one that has bounced`,
-        reason('saga/key-of-the-bounce', { step: name }, seqsOf(this.history.last('crashed'))),
+        reason('saga/key-of-the-bounce', { step: name }, traceIndexesOf(this.history.last('crashed'))),
       );
     const age = context.now() - (stepLedger.undo.mayHaveActedAt ?? context.now()) - context.graceMs;
     if (age > (step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY))
       context.reportViolation(
         'SAGA-33',
         `${inverse} is repeated after its key is forgotten, and an earlier try may still act`,
-        reason('saga/repeat-after-forgetting', { call: inverse }, seqsOf(this.history.last('crashed'))),
+        reason('saga/repeat-after-forgetting', { call: inverse }, traceIndexesOf(this.history.last('crashed'))),
       );
     if (effects.length === 0) return;
     if (!effects.some((each) => each === id))
       context.reportViolation(
         'SAGA-34',
         `${inverse} names ${JSON.stringify(id) ?? 'no id'}, and the effect is "${effects.at(-1)}"`,
-        idReason(this.history, stepLedger, id),
+        diagnoseWrongEffectId(this.history, stepLedger, id),
       );
     const late =
-      context.now() - stepLedger.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - context.graceMs;
+      context.now() -
+      stepLedger.lastEffectAt -
+      (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) -
+      context.graceMs;
     if (late > 0)
       context.reportViolation(
         'SAGA-35',
         `${inverse} is called ${late} ms after the time in which it is of use`,
-        lateInverseReason(this.history, stepLedger),
+        diagnoseLateInverse(this.history, stepLedger),
       );
-    const mayAct = (each: StepLedger) => each.do.isUnknown && !each.isClosed && !each.stands && !each.isReadOnly;
+    const mayAct = (each: StepLedger) =>
+      each.do.isOutcomeUnknown && !each.refusesNewEffects && !each.isEffectApplied && !each.isReadOnly;
     for (const { of: later, verb } of ledger.pending)
-      if (verb === 'do' && mayAct(later) && later.builtOn.includes(name))
+      if (verb === 'do' && mayAct(later) && later.dependencies.includes(name))
         context.reportViolation(
           'SAGA-41',
           `${inverse} is called while ${later.name}, which builds on it, may still take effect`,
-          leftReason(this.history, later),
+          diagnoseStepNotUndone(this.history, later),
         );
   }
 
@@ -123,7 +131,7 @@ export class CallRules {
   private checkTries(stepLedger: StepLedger, verb: 'do' | 'undo', called: string): void {
     const { context } = this;
     const { attempts, backoff_ms } = stepLedger.step.retries;
-    const { inThisLife, failed } = stepLedger[verb];
+    const { countSinceRestart: inThisLife, failed } = stepLedger[verb];
     if (inThisLife === attempts)
       context.reportViolation(
         'SAGA-53',
@@ -142,7 +150,7 @@ export class CallRules {
   }
 
   private checkRetryAfter(stepLedger: StepLedger, verb: 'do' | 'read' | 'undo', called: string): void {
-    const early = stepLedger[verb].notBefore - this.context.now();
+    const early = stepLedger[verb].retryAfterEndsAt - this.context.now();
     if (early > (this.context.hasVirtualClock ? 0 : EARLY_MS))
       this.context.reportViolation(
         'SAGA-53',

@@ -9,15 +9,15 @@ import { NotReached } from '../../../conformance/io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import type { SagaCase } from './cases/case.ts';
-import { openSteps, whyEndIsNeedless } from './ends.ts';
-import { FAULTS_AT } from './faults.ts';
+import { unresolvedSteps, whyEndIsUnjustified } from './ends.ts';
+import { POSSIBLE_FAULTS_BY_VERB } from './faults.ts';
 import { StepCallRecord, type StepLedger } from './ledger.ts';
-import { changedEndReason, endReason, lateReason } from './reasons/ends.ts';
+import { diagnoseChangedEnd, diagnoseForbiddenEnd, diagnoseMissedDeadline } from './reasons/ends.ts';
 import { type ReportedEnd, Saga } from './saga.ts';
-import { type Afterwards, MOST_SAGAS, type SagaPlan } from './scenario.ts';
+import { type FinalAction, MAX_OPEN_SAGAS, type SagaPlan } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
-import { Waiting } from './waiting.ts';
-import { slowed } from './workflows.ts';
+import { SagaPoller } from './waiting.ts';
+import { withScaledTimes } from './workflows.ts';
 
 /** In real ms, `holdMs` is how long a response is held back, and `lingerMs` how long the harness watches for calls after a saga's end. */
 const NAMED_PACE = { holdMs: 200, lingerMs: 40 };
@@ -30,7 +30,7 @@ const LONGEST_WAIT_MS = 4_000;
 export class SagaCaseRun {
   private readonly trial: SagaTrial;
   private readonly testCase: SagaCase;
-  private readonly waiting: Waiting;
+  private readonly waiting: SagaPoller;
   private readonly pace: typeof NAMED_PACE;
   /** For a saga that a decision or a bounce has reopened, the clause that says how it must go on. */
   private readonly reopened = new Map<Saga, 'SAGA-10' | 'SAGA-59' | 'SAGA-68'>();
@@ -47,7 +47,7 @@ export class SagaCaseRun {
       lingerMs: lingerMs * trial.timeoutFactor,
     };
     const ended = (saga: Saga, outcome: ReportedEnd) => this.checkEnd(saga, outcome);
-    this.waiting = new Waiting({ trial, scenario: testCase.scenario, isGenerated, ended });
+    this.waiting = new SagaPoller({ trial, scenario: testCase.scenario, isGenerated, ended });
     trial.downMs = testCase.scenario.downMs ?? 0;
   }
 
@@ -57,37 +57,38 @@ export class SagaCaseRun {
     for (let from = 0; from < plans.length && !this.isOver;) {
       const later = plans.findIndex(({ isLater }, index) => index > from && isLater === true);
       const together = plans.slice(from, later < 0 ? undefined : later);
-      await waiting.until((await this.begin(together)).filter(({ effects }) => !effects.isHeldBack));
+      await waiting.untilSagasEnd((await this.begin(together)).filter(({ effects }) => !effects.defersLateRequests));
       from += together.length;
     }
-    const sagasWithDeferredEffects = trial.sagas.filter(({ effects }) => effects.isHeldBack);
-    for (const { effects } of sagasWithDeferredEffects) effects.isHeldBack = false;
-    if (!this.isOver) await waiting.until(sagasWithDeferredEffects);
+    const sagasWithDeferredEffects = trial.sagas.filter(({ effects }) => effects.defersLateRequests);
+    for (const { effects } of sagasWithDeferredEffects) effects.defersLateRequests = false;
+    if (!this.isOver) await waiting.untilSagasEnd(sagasWithDeferredEffects);
     for (const step of afterwards.length === 0 ? [] : [...afterwards, 'ask' as const])
       if (!this.isOver) await this.doAfterwards(step);
-    if (!this.isOver) await waiting.linger(this.pace.lingerMs);
+    if (!this.isOver) await waiting.watchForExtraCalls(this.pace.lingerMs);
     for (const saga of trial.sagas) {
       if (!trial.isDown && !this.isOver && this.testCase.injector !== undefined) await saga.readJournal?.('', '');
-      saga.effects.settle();
+      saga.effects.applyAllLateRequests();
       if (saga.outcome !== undefined) this.checkOpenSteps(saga, saga.outcome, true);
-      saga.witness.over(!saga.isGivenUp);
+      saga.witness.endTrace(!saga.isAbandoned);
     }
   }
 
   /** Throws if a fault that the case needs was never injected, since the case then proves nothing. */
   requirePlannedFaults(): void {
-    const missed = this.trial.sagas.find(({ faults }) => faults.missed !== undefined)?.faults.missed;
+    const missed = this.trial.sagas.find(({ faults }) => faults.firstUnreachedFault !== undefined)?.faults
+      .firstUnreachedFault;
     if (missed !== undefined) throw new NotReached(`no call came at which this case begins: ${missed.at}`);
   }
 
   private get isOver(): boolean {
-    return this.trial.sagas.some(({ isGivenUp }) => isGivenUp);
+    return this.trial.sagas.some(({ isAbandoned: isGivenUp }) => isGivenUp);
   }
 
   /** All sagas, in groups of as many as may be open at once. */
   private get batches(): readonly (readonly Saga[])[] {
     const { sagas } = this.trial;
-    return sagas.flatMap((_, from) => (from % MOST_SAGAS === 0 ? [sagas.slice(from, from + MOST_SAGAS)] : []));
+    return sagas.flatMap((_, from) => (from % MAX_OPEN_SAGAS === 0 ? [sagas.slice(from, from + MAX_OPEN_SAGAS)] : []));
   }
 
   private async begin(plans: readonly SagaPlan[]): Promise<readonly Saga[]> {
@@ -96,7 +97,7 @@ export class SagaCaseRun {
     const { name, recorder } = trial;
     await trial.ensureUp();
     const workflows = scenario.workflows.map((each) => {
-      const document = trial.hasVirtualClock ? each : slowed(each, trial.timeoutFactor);
+      const document = trial.hasVirtualClock ? each : withScaledTimes(each, trial.timeoutFactor);
       if (each.workflow_version !== '1') return document;
       /** An orchestrator may take documents of one name and version for equal, so each variant gets its own version. */
       const digest = hash('sha256', JSON.stringify(document));
@@ -111,7 +112,7 @@ export class SagaCaseRun {
     if (scenario.readsJournal === true) for (const saga of sagas) this.watchJournal(saga);
     const start = () => Promise.all(sagas.map((saga) => trial.startSaga(saga)));
     await start();
-    const isKilled = sagas.at(-1)?.faults.at('started', '', trial.mayKill ? FAULTS_AT.started : []);
+    const isKilled = sagas.at(-1)?.faults.at('started', '', trial.mayKill ? POSSIBLE_FAULTS_BY_VERB.started : []);
     if (isKilled !== undefined) trial.kill();
     if (scenario.startsAgain !== undefined) {
       await trial.ensureUp();
@@ -156,7 +157,7 @@ export class SagaCaseRun {
 
   // ---- afterwards ---------------------------------------------------------------------------------------------------
 
-  private async doAfterwards(step: Afterwards): Promise<void> {
+  private async doAfterwards(step: FinalAction): Promise<void> {
     const { trial, waiting } = this;
     const { sagas, timeoutFactor, hasVirtualClock } = trial;
     await trial.ensureUp();
@@ -164,17 +165,17 @@ export class SagaCaseRun {
       case 'kill':
         return trial.kill();
       case 'ask':
-        for (const some of this.batches) if (!this.isOver) await waiting.until(some);
+        for (const some of this.batches) if (!this.isOver) await waiting.untilSagasEnd(some);
         return;
       case 'start':
-        for (const saga of sagas) if (saga.outcome !== undefined) saga.sinceTheEnd = 'CONTRACT-START';
+        for (const saga of sagas) if (saga.outcome !== undefined) saga.clauseIfEndChanges = 'CONTRACT-START';
         for (const some of this.batches) await Promise.all(some.map((saga) => trial.startSaga(saga)));
-        return waiting.linger(4 * this.pace.lingerMs);
+        return waiting.watchForExtraCalls(4 * this.pace.lingerMs);
       case 'wait': {
-        await waiting.until(sagas.filter(({ outcome }) => outcome === undefined));
+        await waiting.untilSagasEnd(sagas.filter(({ outcome }) => outcome === undefined));
         const left = Math.max(0, ...sagas.map(({ deadline }) => deadline - trial.now()));
         if (hasVirtualClock || left <= LONGEST_WAIT_MS * timeoutFactor)
-          await waiting.pass(left + (hasVirtualClock ? LONG_AFTER_MS : SOON_AFTER_MS));
+          await waiting.letTimePass(left + (hasVirtualClock ? LONG_AFTER_MS : SOON_AFTER_MS));
         return;
       }
       /** Asks for the result of a saga that was never started. */
@@ -199,16 +200,16 @@ export class SagaCaseRun {
   private async decide(saga: Saga, decision: 'accept' | 'retry'): Promise<void> {
     const { steps } = saga.ledger;
     const isSpent = ({ undo, step }: StepLedger) =>
-      this.testCase.scenario.decidesAfterTries === true && !undo.isAccepted && undo.count >= step.retries.attempts;
+      this.testCase.scenario.decidesAfterTries === true && !undo.hasGot200 && undo.count >= step.retries.attempts;
     const [stepLedger, another] = steps.filter(
-      (each) => (each.undo.isDenied || isSpent(each)) && each.stands && !each.isAccepted,
+      (each) => (each.undo.isDefinitelyRefused || isSpent(each)) && each.isEffectApplied && !each.isAcceptedByOwner,
     );
-    const isUnclear = steps.some((each) => each.do.isUnknown || each.undo.isUnknown);
+    const isUnclear = steps.some((each) => each.do.isOutcomeUnknown || each.undo.isOutcomeUnknown);
     if (saga.outcome?.state !== 'escalated' || stepLedger === undefined || another !== undefined || isUnclear) return;
     if (!saga.outcome.open.includes(stepLedger.name) || !(await this.waitUntilIdle())) return;
     stepLedger.undo = new StepCallRecord();
-    stepLedger.isAccepted = decision === 'accept';
-    if (stepLedger.isAccepted) saga.witness.accepted(stepLedger.name);
+    stepLedger.isAcceptedByOwner = decision === 'accept';
+    if (stepLedger.isAcceptedByOwner) saga.witness.accepted(stepLedger.name);
     else saga.witness.retried(stepLedger.name);
     const params = { saga: saga.id, step: stepLedger.name, decision, by: 'operations' };
     await this.reopen(saga, decision === 'accept' ? 'SAGA-10' : 'SAGA-59', 'saga.decide', params);
@@ -216,9 +217,11 @@ export class SagaCaseRun {
 
   /** Takes back a confirmed inverse of a compensated saga, and tells the orchestrator. */
   private async bounce(saga: Saga): Promise<void> {
-    const stepLedger = saga.ledger.steps.findLast((each) => each.undo.count > 0 && each.reversed === 1 && !each.hasExpired);
+    const stepLedger = saga.ledger.steps.findLast(
+      (each) => each.undo.count > 0 && each.reversed === 1 && !each.hasExpired,
+    );
     if (saga.outcome?.state !== 'compensated' || stepLedger === undefined || !(await this.waitUntilIdle())) return;
-    saga.effects.settle();
+    saga.effects.applyAllLateRequests();
     saga.effects.bounce(stepLedger);
     await this.reopen(saga, 'SAGA-68', 'saga.bounced', { saga: saga.id, step: stepLedger.name });
   }
@@ -228,7 +231,7 @@ export class SagaCaseRun {
    * saga was given up.
    */
   private async waitUntilIdle(): Promise<boolean> {
-    await this.waiting.until(this.trial.sagas.filter(({ outcome }) => outcome === undefined));
+    await this.waiting.untilSagasEnd(this.trial.sagas.filter(({ outcome }) => outcome === undefined));
     await this.trial.ensureUp();
     return !this.isOver;
   }
@@ -243,12 +246,12 @@ export class SagaCaseRun {
     const { trial } = this;
     saga.reopen();
     this.reopened.set(saga, clause);
-    trial.isSpared = true;
+    trial.areFaultsSuspended = true;
     const answer = await trial.incarnations.ask(method, params);
-    trial.isSpared = false;
-    saga.keptAt = trial.now();
+    trial.areFaultsSuspended = false;
+    saga.confirmedAt = trial.now();
     if (answer.kind !== 'error') return;
-    saga.isGivenUp = true;
+    saga.isAbandoned = true;
     trial.reportViolation(
       method === 'saga.decide' ? 'CONTRACT-CAPABILITIES' : clause,
       `${method} fails: ${answer.message}`,
@@ -267,16 +270,16 @@ export class SagaCaseRun {
     if (before !== undefined) {
       if (before.state !== state)
         saga.reportViolation(
-          saga.sinceTheEnd,
+          saga.clauseIfEndChanges,
           `it had ended as ${before.state}, and now as ${state}`,
-          changedEndReason(saga),
+          diagnoseChangedEnd(saga),
         );
       return;
     }
     const { ends, otherwise, isTimed } = this.testCase;
     const reopened = this.reopened.get(saga);
-    const why = whyEndIsNeedless(state, { ledger, now: at, begunAt });
-    const because = () => endReason(saga, trial.sagas, outcome, why !== undefined);
+    const why = whyEndIsUnjustified(state, { ledger, now: at, begunAt });
+    const because = () => diagnoseForbiddenEnd(saga, trial.sagas, outcome, why !== undefined);
     if (reopened === undefined && ends !== undefined && otherwise !== undefined && !ends.includes(state))
       saga.reportViolation(otherwise, `it ends as ${state}, and not as ${ends.join(' or ')}`, because());
     else if (reopened === 'SAGA-10' && state === 'compensated')
@@ -296,16 +299,16 @@ export class SagaCaseRun {
       saga.reportViolation('CONTRACT-END', `it ends as ${state}, although ${why}`);
     const late = at - saga.deadline;
     if (isTimed === true && late > DEADLINE_GRACE_MS * trial.timeoutFactor)
-      saga.reportViolation('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));
+      saga.reportViolation('SAGA-71', `it ends ${late} ms after its deadline`, diagnoseMissedDeadline(saga.history));
   }
 
   /** Checks that an escalation names each open step. After the first report (`isLater`) only applied effects count, since late requests may have arrived. */
   private checkOpenSteps(saga: Saga, { state, open }: ReportedEnd, isLater: boolean): void {
     if (state !== 'escalated') return;
-    for (const { name, stands, do: forward, undo } of openSteps(saga.ledger)) {
-      const code = undo.isAccepted
+    for (const { name, isEffectApplied: stands, do: forward, undo } of unresolvedSteps(saga.ledger)) {
+      const code = undo.hasGot200
         ? 'saga/open-lacks-unconfirmed'
-        : forward.isUnknown
+        : forward.isOutcomeUnknown
           ? 'saga/open-lacks-unknown'
           : undefined;
       const what = stands ? `the effect of ${name} stands` : `it cannot know the state of ${name}`;

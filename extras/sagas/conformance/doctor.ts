@@ -2,28 +2,28 @@
  * Implements `finality doctor saga`: it initializes the orchestrator, and runs one saga without faults. Each `note` reports a step, whether it is
  * right, what was seen, and the fix.
  */
-import { type NoteStep, noteIntroduction } from '../../../conformance/harness/runner/doctor.ts';
+import { checkInitializeResponse, type RecordCheckupStep } from '../../../conformance/harness/runner/doctor.ts';
 import { SagaCaseRun } from './case-run.ts';
 import { KNOWN_CAPABILITIES } from './contract/methods.ts';
 import type { SagaTrial } from './trial.ts';
-import { ORDER } from './workflows.ts';
+import { ORDER_WORKFLOW } from './workflows.ts';
 
 const ONE_SAGA = {
   id: 'doctor',
   title: '',
   hint: '',
   clauses: [],
-  scenario: { workflows: [ORDER], sagas: [{ name: 's1' }] },
+  scenario: { workflows: [ORDER_WORKFLOW], sagas: [{ name: 's1' }] },
 };
 
-export async function sagaDoctor(trial: SagaTrial, note: NoteStep): Promise<void> {
+export async function sagaDoctor(trial: SagaTrial, note: RecordCheckupStep): Promise<void> {
   const { orchestrator } = await trial.start();
   note('initialize', true, `${orchestrator.name} ${orchestrator.version}`);
-  noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
+  checkInitializeResponse(note, trial.incarnations, KNOWN_CAPABILITIES);
   await new SagaCaseRun(trial, ONE_SAGA).run();
-  note('saga.start', true, `answered, for the workflow ${ORDER.workflow}`);
+  note('saga.start', true, `answered, for the workflow ${ORDER_WORKFLOW.workflow}`);
   for (const { ledger, label, outcome } of trial.sagas) {
-    const missing = ledger.steps.filter(({ stands }) => !stands).map(({ name }) => name);
+    const missing = ledger.steps.filter(({ isEffectApplied: stands }) => !stands).map(({ name }) => name);
     note(
       'services',
       missing.length === 0,

@@ -7,10 +7,17 @@
  * out later; `late` breaks the connection, and the request takes effect later; `kill-before` kills the orchestrator at a call that has no effect.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
-import { A_YEAR_MS, builtOn, type Workflow } from './contract/workflow.ts';
-import type { Planned, SagaFaultName } from './faults.ts';
-import { type Afterwards, MOST_SAGAS, type SagaCaseScenario, type SagaPlan } from './scenario.ts';
-import { DAY_MS, deepestOf, type TargetRange, takingAll, timed, workflowFor } from './shapes.ts';
+import { A_YEAR_MS, transitiveDependencies, type Workflow } from './contract/workflow.ts';
+import type { PlannedCallFault, SagaFaultName } from './faults.ts';
+import { type FinalAction, MAX_OPEN_SAGAS, type SagaCaseScenario, type SagaPlan } from './scenario.ts';
+import {
+  DAY_MS,
+  deepestStepOf,
+  drawWorkflow,
+  inputSkippingNoStep,
+  type TargetAbilities,
+  withRandomTimesAndTraits,
+} from './shapes.ts';
 
 /** A careless orchestrator takes the ids of a group for equal, if it reads them as numbers or paths, ignores case, or strips punctuation. */
 const IDS = [
@@ -23,7 +30,7 @@ const IDS = [
 const AMOUNTS = ['19.90', '0', '0.10', '9007199254740993', '1e3', 0, 0.1, 2 ** 40];
 
 /** Draws a fault or two that keep a saga open for a while, or leave it something to remember. */
-function drawDelayingFaults(dice: Dice, { steps }: Workflow, isUndone: boolean): Planned[] {
+function drawDelayingFaults(dice: Dice, { steps }: Workflow, isUndone: boolean): PlannedCallFault[] {
   const { step: name, provider } = dice.one(steps);
   const verb = isUndone && dice.chance(0.5) ? 'undo' : 'do';
   const faults: SagaFaultName[] = ['error-before', 'error-before', 'reply-lost', 'late', 'down'];
@@ -38,16 +45,19 @@ function drawDelayingFaults(dice: Dice, { steps }: Workflow, isUndone: boolean):
 
 function planOf(dice: Dice, document: Workflow, place: number, count: number, isGiven: boolean): SagaPlan {
   const { steps } = document;
-  const deepest = deepestOf(document);
+  const deepest = deepestStepOf(document);
   const refuses = dice.chance(0.6) ? (dice.chance(0.7) ? deepest : dice.one(steps)).step : undefined;
   const hold = steps.find((each) => each.class === 'tentative' && each.provider.status !== 'none');
-  const expires = hold !== undefined && builtOn(document, deepest).includes(hold.step) && dice.chance(0.6);
+  const expires =
+    hold !== undefined && transitiveDependencies(document, deepest).includes(hold.step) && dice.chance(0.6);
   const input = {
     amount: dice.one(AMOUNTS),
     note: 'für 5 €',
     insured: dice.chance(0.5),
     express: dice.one([true, true, true, false, null, 1, 'true']),
-    ...Object.fromEntries(Object.keys(isGiven ? takingAll(document) : {}).map((name) => [name, dice.chance(0.7)])),
+    ...Object.fromEntries(
+      Object.keys(isGiven ? inputSkippingNoStep(document) : {}).map((name) => [name, dice.chance(0.7)]),
+    ),
   };
   return {
     name: `s${place + 1}`,
@@ -59,12 +69,12 @@ function planOf(dice: Dice, document: Workflow, place: number, count: number, is
 }
 
 /** Draws what happens after the sagas have ended: perhaps a bounce or an owner's decision, and then kills, waits and repeated starts. */
-export function afterwardsOf(dice: Dice, { hasDecisions }: TargetRange, mayDecide: boolean): Afterwards[] {
-  const reopenings: Afterwards[] = ['bounce'];
+export function drawFinalActions(dice: Dice, { hasDecisions }: TargetAbilities, mayDecide: boolean): FinalAction[] {
+  const reopenings: FinalAction[] = ['bounce'];
   if (hasDecisions && mayDecide) reopenings.push('accept', 'retry');
-  const before = dice.one<Afterwards[]>([[], [], [], ['kill'], ['wait'], ['start']]);
+  const before = dice.one<FinalAction[]>([[], [], [], ['kill'], ['wait'], ['start']]);
   const first = dice.chance(0.5) ? [...before, dice.one(reopenings)] : [];
-  const again = dice.one<Afterwards[]>([
+  const again = dice.one<FinalAction[]>([
     [],
     ['start'],
     ['ask'],
@@ -77,17 +87,17 @@ export function afterwardsOf(dice: Dice, { hasDecisions }: TargetRange, mayDecid
   return [...first, ...again];
 }
 
-export function drawScenario(dice: Dice, target: TargetRange): SagaCaseScenario {
+export function drawScenario(dice: Dice, target: TargetAbilities): SagaCaseScenario {
   const { hasVirtualClock: isVirtualTime } = target;
-  const count = dice.weighted([1, 2, 4, MOST_SAGAS], (each) => ({ 1: 16, 2: 5, 4: 4 })[each] ?? 1.5);
+  const count = dice.weighted([1, 2, 4, MAX_OPEN_SAGAS], (each) => ({ 1: 16, 2: 5, 4: 4 })[each] ?? 1.5);
   const withAdded = dice.chance(0.7);
   const backoffMs = isVirtualTime ? dice.magnitude(2, 3 * DAY_MS) : count > 3 ? 120 : dice.one([3, 3, 10, 10, 40, 400]);
   const workflows = Array.from({ length: Math.min(count, dice.int(1, 2)) }, () =>
-    timed(dice, workflowFor(dice, target), target, backoffMs, withAdded),
+    withRandomTimesAndTraits(dice, drawWorkflow(dice, target), target, backoffMs, withAdded),
   );
   /** A service of one name must have the same traits in all workflows. */
   const providers = workflows.flatMap(({ steps }) => steps.map(({ provider }) => provider));
-  for (const { steps } of target.isGiven ? [] : workflows)
+  for (const { steps } of target.isUsersWorkflow ? [] : workflows)
     for (const each of steps) {
       each.provider = providers.find(({ name }) => name === each.provider.name) ?? each.provider;
       if (each.class === 'tentative' && each.provider.status === 'none') each.class = 'compensatable write';
@@ -98,7 +108,7 @@ export function drawScenario(dice: Dice, target: TargetRange): SagaCaseScenario 
     const document = workflows[index];
     if (document === undefined) return [];
     const plan = {
-      ...planOf(dice, document, place, count, target.isGiven),
+      ...planOf(dice, document, place, count, target.isUsersWorkflow),
       workflow: index,
       ...(id !== undefined && { id }),
     };
@@ -116,12 +126,14 @@ export function drawScenario(dice: Dice, target: TargetRange): SagaCaseScenario 
     workflows,
     sagas,
     withAdded,
-    afterwards: afterwardsOf(dice, target, !forgets),
+    afterwards: drawFinalActions(dice, target, !forgets),
     readsJournal: target.hasJournal && count < 3 && dice.chance(0.3),
     hasLongIds: dice.chance(0.25),
     isUnasked: dice.chance(count > 3 ? 0.3 : 0.04),
     ...(dice.chance(0.3) && { effectIds: dice.one(['digits', 'long', 'odd'] as const) }),
-    ...(dice.chance(isVirtualTime || forgets ? 0.4 : 0.15) && { downMs: isVirtualTime ? longTimeMs() : dice.one([450, 450, 1_700]) }),
+    ...(dice.chance(isVirtualTime || forgets ? 0.4 : 0.15) && {
+      downMs: isVirtualTime ? longTimeMs() : dice.one([450, 450, 1_700]),
+    }),
     ...(isLong && { lateBy: { reads: dice.one([6, 25, 70, 130]), ms: isVirtualTime ? longTimeMs() : 0 } }),
     ...(dice.chance(0.15) && { startsAgain: count === 1 ? dice.one(['once', 'always'] as const) : 'once' }),
   };

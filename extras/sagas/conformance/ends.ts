@@ -22,9 +22,9 @@ interface Moment {
 }
 
 /** Returns why the end has no reason, or undefined if it has one. */
-export function whyEndIsNeedless(state: SagaEnd, moment: Moment): string | undefined {
+export function whyEndIsUnjustified(state: SagaEnd, moment: Moment): string | undefined {
   const { ledger } = moment;
-  const isAccepted = ledger.steps.some((each) => each.isAccepted);
+  const isAccepted = ledger.steps.some((each) => each.isAcceptedByOwner);
   if (state === 'partially_resolved' && !isAccepted) return 'no owner has accepted anything';
   if (state === 'compensated' && !mayUndo(moment)) return 'no step was refused, has used up its tries, or has expired';
   if (state === 'escalated' && !mayEscalate(moment))
@@ -33,12 +33,17 @@ export function whyEndIsNeedless(state: SagaEnd, moment: Moment): string | undef
 }
 
 /** Returns the steps that an escalation must name: their effect is applied, or the orchestrator cannot know whether it is. */
-export const openSteps = ({ steps }: Ledger): readonly StepLedger[] =>
-  steps.filter((each) => !each.isAccepted && !each.isReadOnly && (each.stands || each.isUnread || each.do.isUnknown));
+export const unresolvedSteps = ({ steps }: Ledger): readonly StepLedger[] =>
+  steps.filter(
+    (each) =>
+      !each.isAcceptedByOwner &&
+      !each.isReadOnly &&
+      (each.isEffectApplied || each.hasUnreadChange || each.do.isOutcomeUnknown),
+  );
 
 /** Says whether a limit of `ms` from `since` is over or nearly so, or would be after the next pause. */
 function isNear({ ledger, now }: Moment, since: number, ms: number): boolean {
-  const pause = ledger.isPausing ? Math.max(LONGEST_PAUSE_MS, ledger.longestPauseMs) : 0;
+  const pause = ledger.isBackoffDue ? Math.max(LONGEST_PAUSE_MS, ledger.longestPauseMs) : 0;
   return now + pause + MARGIN_MS + ms / 10 >= since + ms;
 }
 
@@ -55,16 +60,18 @@ function isForgotten(moment: Moment, { step }: StepLedger, calls: StepCallRecord
 }
 
 function hasFailed(moment: Moment, each: StepLedger): boolean {
-  const mayBeDone = each.isReadOnly ? each.do.isAccepted && moment.ledger.kills === 0 : each.effects.length > 0;
-  return each.do.isDenied || each.hasExpired || (!each.isSkipped && !mayBeDone && isUsedUp(moment, each, each.do));
+  const mayBeDone = each.isReadOnly ? each.do.hasGot200 && moment.ledger.kills === 0 : each.effects.length > 0;
+  return (
+    each.do.isDefinitelyRefused || each.hasExpired || (!each.isSkipped && !mayBeDone && isUsedUp(moment, each, each.do))
+  );
 }
 
 const mayUndo = (moment: Moment): boolean => moment.ledger.steps.some((each) => hasFailed(moment, each));
 
 function mayEscalate(moment: Moment): boolean {
   const { ledger } = moment;
-  if (isNear(moment, ledger.since, ledger.workflow.deadline_ms)) return true;
-  const steps = ledger.steps.filter((each) => !each.isSkipped && !each.isReadOnly && !each.isAccepted);
+  if (isNear(moment, ledger.deadlineCountsFrom, ledger.workflow.deadline_ms)) return true;
+  const steps = ledger.steps.filter((each) => !each.isSkipped && !each.isReadOnly && !each.isAcceptedByOwner);
   if (steps.some((each) => staysUnknown(moment, each))) return true;
   return mayUndo(moment) && steps.some((each) => each.effects.length > 0 && cannotBeUndone(moment, each));
 }
@@ -73,10 +80,10 @@ function mayEscalate(moment: Moment): boolean {
 function staysUnknown(moment: Moment, each: StepLedger): boolean {
   const { ledger } = moment;
   const { provider, class: kind } = each.step;
-  const isUnreadable = provider.status === 'none' || each.unclearReads >= LEAST_READS;
+  const isUnreadable = provider.status === 'none' || each.inconclusiveReads >= LEAST_READS;
   if (kind === 'tentative' && isUnreadable) return true;
   const isSpent = isUsedUp(moment, each, each.do);
-  const isUnknown = each.do.isUnknown || ledger.kills > 0;
+  const isUnknown = each.do.isOutcomeUnknown || ledger.kills > 0;
   return isUnknown && isUnreadable && (!provider.remembers_keys || isSpent || isForgotten(moment, each, each.do));
 }
 
@@ -85,9 +92,10 @@ function cannotBeUndone(moment: Moment, each: StepLedger): boolean {
   const { compensation, provider } = each.step;
   const { undo } = each;
   const isKilled = moment.ledger.kills > 0;
-  if (!each.stands && !each.isUnread && !isKilled) return false;
-  if (compensation === undefined || provider.status === 'none' || undo.isDenied || each.spentKeys.size > 0) return true;
-  if (undo.isAccepted && !undo.isUnknown && !isKilled) return false;
+  if (!each.isEffectApplied && !each.hasUnreadChange && !isKilled) return false;
+  if (compensation === undefined || provider.status === 'none' || undo.isDefinitelyRefused || each.bouncedKeys.size > 0)
+    return true;
+  if (undo.hasGot200 && !undo.isOutcomeUnknown && !isKilled) return false;
   return (
     isUsedUp(moment, each, undo) ||
     isNear(moment, firstTry(moment, each.do), compensation.deadline_ms) ||

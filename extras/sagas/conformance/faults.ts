@@ -68,7 +68,7 @@ export type Verb = 'do' | 'read' | 'undo' | 'started' | 'waits';
 
 const POSTED = NAMES.filter((name) => name !== 'kill');
 
-export const FAULTS_AT: Readonly<Record<Verb, readonly SagaFaultName[]>> = {
+export const POSSIBLE_FAULTS_BY_VERB: Readonly<Record<Verb, readonly SagaFaultName[]>> = {
   do: POSTED.filter((name) => name !== 'pending' && name !== 'never-done'),
   undo: POSTED,
   read: [
@@ -88,21 +88,21 @@ export const FAULTS_AT: Readonly<Record<Verb, readonly SagaFaultName[]>> = {
   waits: ['kill'],
 };
 
-export const plannedSchema = z.strictObject({
+export const plannedCallFaultSchema = z.strictObject({
   at: z.string().max(200).describe('As in "undo payment#2". A * stands for any step, "* *" for any call to a service.'),
   fault: z.enum(NAMES),
   isOptional: z.boolean().optional().describe('A right orchestrator may never make this call.'),
 });
-export type Planned = z.infer<typeof plannedSchema>;
+export type PlannedCallFault = z.infer<typeof plannedCallFaultSchema>;
 
 /** Says which fault hits each call of one saga: one that its scenario plans, or else one that the search's `injector` chooses. */
 export class FaultPlan {
   private readonly saga: string;
-  private readonly left: Set<Planned>;
+  private readonly left: Set<PlannedCallFault>;
   private readonly injector: Injector<string> | undefined;
   private readonly counts = new Map<string, number>();
 
-  constructor(saga: string, planned: readonly Planned[], injector?: Injector<string>) {
+  constructor(saga: string, planned: readonly PlannedCallFault[], injector?: Injector<string>) {
     this.saga = saga;
     this.left = new Set(planned);
     this.injector = injector;
@@ -127,7 +127,7 @@ export class FaultPlan {
   }
 
   /** The first fault that the case needs, and whose call has not come. */
-  get missed(): Planned | undefined {
+  get firstUnreachedFault(): PlannedCallFault | undefined {
     return [...this.left].find(({ isOptional }) => isOptional !== true);
   }
 }

@@ -6,28 +6,35 @@
 import * as z from 'zod';
 import type { ScheduleGenerator } from '../../../conformance/harness/search/generator.ts';
 import type { SagaCase } from './cases/case.ts';
+import { drawCombinedFaultScenario } from './combined-faults.ts';
 import { capabilitiesSchema } from './contract/methods.ts';
 import { type Workflow, workflowSchema } from './contract/workflow.ts';
 import { drawScenario } from './draw.ts';
 import { FAULTS } from './faults.ts';
-import { drawFocused } from './focus.ts';
 import { type SagaCaseScenario, scenarioSchema } from './scenario.ts';
-import { deepestOf, type TargetRange, takingAll } from './shapes.ts';
-import { ANY_SHAPE, changed, ORDER, SUITE_WORKFLOWS, service, suiteWorkflowsIn } from './workflows.ts';
+import { deepestStepOf, inputSkippingNoStep, type TargetAbilities } from './shapes.ts';
+import {
+  ARBITRARY_WORKFLOW_NAME,
+  ORDER_WORKFLOW,
+  SUITE_WORKFLOWS,
+  suiteWorkflowsIn,
+  withOverrides,
+  withServiceTraits,
+} from './workflows.ts';
 
 export const learntSchema = z.strictObject({
   capabilities: capabilitiesSchema.nullable().default(null),
   /** The workflow from `--workflow`. */
   given: workflowSchema.nullable().default(null),
 });
-export type Learnt = z.infer<typeof learntSchema>;
+export type KnownCapabilities = z.infer<typeof learntSchema>;
 
-function abilitiesOf({ capabilities, given }: Learnt): TargetRange {
+function abilitiesOf({ capabilities, given }: KnownCapabilities): TargetAbilities {
   const { workflows: declared, virtualClock, journal, decisions } = capabilities ?? {};
   const run = declared && SUITE_WORKFLOWS.filter(({ workflow }) => suiteWorkflowsIn(declared).includes(workflow));
   return {
     workflows: given === null ? run : [given],
-    isGiven: given !== null,
+    isUsersWorkflow: given !== null,
     hasVirtualClock: virtualClock === true,
     hasJournal: journal === true,
     hasDecisions: decisions === true,
@@ -35,13 +42,13 @@ function abilitiesOf({ capabilities, given }: Learnt): TargetRange {
 }
 
 /** Returns the base scenario of a workflow. Its last step is refused, so that the search meets both steps and inverses. */
-function baseOf(document: Workflow, { hasVirtualClock, hasJournal }: TargetRange): SagaCaseScenario {
+function baseOf(document: Workflow, { hasVirtualClock, hasJournal }: TargetAbilities): SagaCaseScenario {
   const brief = ({ retries }: Workflow['steps'][number]) => ({
     ...retries,
     backoff_ms: Math.min(retries.backoff_ms, 20),
   });
   const steps = document.steps.map((each) => (hasVirtualClock ? each : { ...each, retries: brief(each) }));
-  const sagas = [{ name: 's1', refuses: deepestOf(document).step, input: takingAll(document) }];
+  const sagas = [{ name: 's1', refuses: deepestStepOf(document).step, input: inputSkippingNoStep(document) }];
   return {
     workflows: [{ ...document, steps }],
     sagas,
@@ -52,8 +59,10 @@ function baseOf(document: Workflow, { hasVirtualClock, hasJournal }: TargetRange
 }
 
 /** The usual workflow with services of different kinds, so that one scenario covers them all. */
-const MIXED = changed(
-  service(service(ORDER, 'payment', { remembers_keys: false }), 'order', { status: 'provisional' }),
+const MIXED = withOverrides(
+  withServiceTraits(withServiceTraits(ORDER_WORKFLOW, 'payment', { remembers_keys: false }), 'order', {
+    status: 'provisional',
+  }),
   {
     order: { retries: { attempts: 2, backoff_ms: 20 } },
   },
@@ -72,7 +81,7 @@ function smaller(scenario: SagaCaseScenario): readonly SagaCaseScenario[] {
       .map((name) => Object.fromEntries(Object.entries(whole).filter(([key]) => key !== name)) as T);
   const few = sagas.length <= 3 ? sagas : [];
   const shorter = workflows.flatMap((document, place) =>
-    (document.workflow === ANY_SHAPE && document.steps.length > 1 ? document.steps : []).map((gone) => {
+    (document.workflow === ARBITRARY_WORKFLOW_NAME && document.steps.length > 1 ? document.steps : []).map((gone) => {
       const steps = document.steps
         .filter((each) => each !== gone)
         .map((each) => ({
@@ -126,11 +135,11 @@ function titleOf({ sagas, workflows, afterwards = [], downMs, hasLongIds }: Saga
   return `${parts.join('; ')}.`;
 }
 
-export const SAGA_GENERATOR: ScheduleGenerator<SagaCaseScenario, SagaCase, Learnt> = {
+export const SAGA_GENERATOR: ScheduleGenerator<SagaCaseScenario, SagaCase, KnownCapabilities> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns(learnt, hasVirtualClock) {
-    const { workflows, isGiven } = abilitiesOf(learnt);
+    const { workflows, isUsersWorkflow: isGiven } = abilitiesOf(learnt);
     if (workflows?.length === 0) return 0;
     /** Workflows that are code run on engines whose start takes seconds, so they get fewer runs. */
     return hasVirtualClock ? 600 : workflows === undefined || isGiven ? 300 : 60;
@@ -138,12 +147,12 @@ export const SAGA_GENERATOR: ScheduleGenerator<SagaCaseScenario, SagaCase, Learn
   baseScenarios(learnt) {
     const target = abilitiesOf(learnt);
     const [first = MIXED] = target.workflows ?? [];
-    return [baseOf(first === ORDER ? MIXED : first, target)];
+    return [baseOf(first === ORDER_WORKFLOW ? MIXED : first, target)];
   },
   draw(dice, learnt) {
     const target = abilitiesOf(learnt);
-    const draw = dice.chance(0.6) ? drawFocused : drawScenario;
-    return draw(dice, target.workflows?.length === 0 ? { ...target, workflows: [ORDER] } : target);
+    const draw = dice.chance(0.6) ? drawCombinedFaultScenario : drawScenario;
+    return draw(dice, target.workflows?.length === 0 ? { ...target, workflows: [ORDER_WORKFLOW] } : target);
   },
   smaller,
   caseOf: (scenario, injector) => ({

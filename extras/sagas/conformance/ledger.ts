@@ -2,7 +2,7 @@
  * Records the truth about one saga at its simulated services, and what its orchestrator has been told. `services.ts` and `effects.ts` write it, and
  * the checks read it. Nothing else knows the real effects.
  */
-import { builtOn, type ContractStep, isSkipped, type Workflow } from './contract/workflow.ts';
+import { type ContractStep, isSkipped, transitiveDependencies, type Workflow } from './contract/workflow.ts';
 import type { ServiceFault } from './faults.ts';
 
 export type CallVerb = 'do' | 'read' | 'undo';
@@ -11,22 +11,22 @@ export type CallVerb = 'do' | 'read' | 'undo';
 export class StepCallRecord {
   count = 0;
   /** The number of calls since the last restart. */
-  inThisLife = 0;
+  countSinceRestart = 0;
   firstAt: number | undefined;
   /** When the first call came that was accepted, or whose outcome is unknown. */
   mayHaveActedAt: number | undefined;
   /** The last call since the last restart, if it has failed in a way that calls for a pause. The `status` 0 means that it had no response. */
   failed: { readonly at: number; readonly status: number } | undefined;
   /** The time at which a Retry-After ends. A restart clears it. */
-  notBefore = 0;
+  retryAfterEndsAt = 0;
   /** True if a call has an outcome that the orchestrator cannot know yet. */
-  isUnknown = false;
+  isOutcomeUnknown = false;
   /** True if a call has got a 200. */
-  isAccepted = false;
+  hasGot200 = false;
   /** True if the service has said that no call has had an effect, or will have one. */
-  isDenied = false;
+  isDefinitelyRefused = false;
   /** A fault that goes on to hit the next `left` calls. */
-  lasting: { readonly fault: ServiceFault; readonly key: string; left: number } | undefined;
+  persistentFault: { readonly fault: ServiceFault; readonly key: string; left: number } | undefined;
 }
 
 export class StepLedger {
@@ -35,28 +35,28 @@ export class StepLedger {
   readonly isSkipped: boolean;
   readonly isReadOnly: boolean;
   /** The steps that must be done before this one, and undone after it. */
-  readonly builtOn: readonly string[];
+  readonly dependencies: readonly string[];
   /** The ids of all effects that the step has had. `reversed` counts how many were undone. */
   readonly effects: string[] = [];
   reversed = 0;
   /** When the last effect took place. */
-  since = 0;
+  lastEffectAt = 0;
   /** True if no further call can have an effect. */
-  isClosed = false;
+  refusesNewEffects = false;
   /** The keys of the step's POSTs, each with whether a final "not found" has closed it. */
   readonly keys = new Map<string, boolean>();
   readonly inverseKeys = new Set<string>();
   /** The keys of inverses that have bounced, which means that they were taken back after their confirmation. */
-  readonly spentKeys = new Set<string>();
+  readonly bouncedKeys = new Set<string>();
   /** The `input` in the body of the first POST. */
-  passed: { readonly input: unknown } | undefined;
+  firstPostBody: { readonly input: unknown } | undefined;
   hasExpired = false;
   /** True if the effect has changed, and no GET has shown that yet. */
-  isUnread = false;
+  hasUnreadChange = false;
   /** True if an owner has accepted that the effect stays. */
-  isAccepted = false;
+  isAcceptedByOwner = false;
   /** The number of GETs that have settled nothing. */
-  unclearReads = 0;
+  inconclusiveReads = 0;
   /** The number of GETs since the last POST or restart. */
   polls = 0;
   do = new StepCallRecord();
@@ -68,17 +68,17 @@ export class StepLedger {
     this.name = step.step;
     this.isSkipped = isLeftOut;
     this.isReadOnly = step.class === 'read-only';
-    this.builtOn = before;
+    this.dependencies = before;
   }
 
   /** True if an effect is applied, and has not been reversed. */
-  get stands(): boolean {
+  get isEffectApplied(): boolean {
     return this.effects.length > this.reversed;
   }
 }
 
 /** A request that takes effect later. */
-export interface Pending {
+export interface LateRequest {
   readonly of: StepLedger;
   readonly verb: 'do' | 'undo';
   readonly key: string;
@@ -92,32 +92,32 @@ export interface Pending {
 export class Ledger {
   readonly workflow: Workflow;
   readonly steps: readonly StepLedger[];
-  readonly pending = new Set<Pending>();
+  readonly pending = new Set<LateRequest>();
   /** When the saga was first started, or when a decision or a bounce last reopened it. */
-  since: number;
+  deadlineCountsFrom: number;
   /** The number of kills since the saga's start. Each may have lost the last response, or a POST that was counted and never sent. */
   kills = 0;
   /** True if the last response calls for a pause. `retryAfterMs` is the longest pause that was asked for. */
-  isPausing = false;
+  isBackoffDue = false;
   retryAfterMs = 0;
   calls = 0;
 
   constructor(workflow: Workflow, input: Readonly<Record<string, unknown>>, since: number) {
     this.workflow = workflow;
-    this.since = since;
+    this.deadlineCountsFrom = since;
     const skipped = workflow.steps.filter((step) => isSkipped(step, input)).map(({ step }) => step);
     this.steps = workflow.steps.map((step) => {
-      const taken = builtOn(workflow, step).filter((name) => !skipped.includes(name));
+      const taken = transitiveDependencies(workflow, step).filter((name) => !skipped.includes(name));
       return new StepLedger(step, skipped.includes(step.step), taken);
     });
   }
 
-  of(name: string): StepLedger | undefined {
+  stepNamed(name: string): StepLedger | undefined {
     return this.steps.find((each) => each.name === name);
   }
 
   get appliedSteps(): readonly string[] {
-    return this.steps.filter(({ stands }) => stands).map(({ name }) => name);
+    return this.steps.filter(({ isEffectApplied: stands }) => stands).map(({ name }) => name);
   }
 
   /** The longest pause that the contract allows, unless that is below the 5 seconds that it always allows. */
@@ -126,10 +126,11 @@ export class Ledger {
   }
 
   /** True if the orchestrator waits for something that the services will never say. */
-  get isBlocked(): boolean {
+  get waitsInVain(): boolean {
     /** A kill may have come between the intent in the journal and the POST, which the service then never saw. */
     const isCutOff = (each: StepLedger) => this.kills > 0 && each.polls > 0 && each.effects.length === 0;
-    const isAwaited = (each: StepLedger) => each.do.isUnknown || isCutOff(each) || (each.stands && each.undo.count > 0);
+    const isAwaited = (each: StepLedger) =>
+      each.do.isOutcomeUnknown || isCutOff(each) || (each.isEffectApplied && each.undo.count > 0);
     return this.pending.size === 0 && this.steps.some(isAwaited);
   }
 
@@ -137,7 +138,9 @@ export class Ledger {
   get isIdleSinceKill(): boolean {
     return (
       this.kills > 0 &&
-      this.steps.every((each) => each.do.inThisLife + each.read.inThisLife + each.undo.inThisLife === 0)
+      this.steps.every(
+        (each) => each.do.countSinceRestart + each.read.countSinceRestart + each.undo.countSinceRestart === 0,
+      )
     );
   }
 
@@ -147,15 +150,20 @@ export class Ledger {
     for (const each of this.steps) {
       each.polls = 0;
       for (const calls of [each.do, each.read, each.undo])
-        Object.assign(calls, { inThisLife: 0, failed: undefined, notBefore: 0 } satisfies Partial<StepCallRecord>);
+        Object.assign(calls, {
+          countSinceRestart: 0,
+          failed: undefined,
+          retryAfterEndsAt: 0,
+        } satisfies Partial<StepCallRecord>);
     }
   }
 
   /** After a decision or a bounce, the deadline and all tries count anew. */
   reopen(now: number): void {
-    this.since = now;
-    this.isPausing = false;
+    this.deadlineCountsFrom = now;
+    this.isBackoffDue = false;
     for (const { undo, do: forward } of this.steps)
-      for (const calls of [undo, forward]) Object.assign(calls, { inThisLife: 0, failed: undefined } satisfies Partial<StepCallRecord>);
+      for (const calls of [undo, forward])
+        Object.assign(calls, { countSinceRestart: 0, failed: undefined } satisfies Partial<StepCallRecord>);
   }
 }

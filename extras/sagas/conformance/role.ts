@@ -6,11 +6,11 @@
 
 import * as z from 'zod';
 import { unknownCapabilities } from '../../../conformance/harness/contract/unknown-capabilities.ts';
-import { WITHOUT_POWER_LOSS } from '../../../conformance/harness/power/coverage.ts';
+import { POWER_LOSS_NOT_TESTED_TEXT } from '../../../conformance/harness/power/coverage.ts';
 import { defineRole, type Starter } from '../../../conformance/harness/role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
 import { builtinOrchestrator, SAGA_MUTANTS } from './builtin.ts';
-import { notApplicable, onWorkflow } from './cases/case.ts';
+import { notApplicable, withUsersWorkflow } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
 import { SAGA_RULES } from './contract/rules.ts';
@@ -55,8 +55,8 @@ export const SAGA = defineRole({
   learnt: z.preprocess(migratedLearnt, learntSchema),
   generator: SAGA_GENERATOR,
   open: (options) => new SagaTrial(options),
-  notApplicable: (each, trial) => notApplicable(onWorkflow(each, trial), trial),
-  run: (each, trial) => runSagaCase(onWorkflow(each, trial), trial),
+  notApplicable: (each, trial) => notApplicable(withUsersWorkflow(each, trial), trial),
+  run: (each, trial) => runSagaCase(withUsersWorkflow(each, trial), trial),
   doctor: sagaDoctor,
   learn: ({ capabilities, given }) => ({ capabilities, given: given ?? null }),
   summary({ capabilities, given }, { judged }) {
@@ -72,7 +72,7 @@ export const SAGA = defineRole({
           : ['pauses, outages and deadlines of more than seconds: it has no capability virtualClock']),
         'replaced: the services that the steps call, and the owner',
         ...(capabilities.journal === true ? [] : ['its journal: it has no capability journal']),
-        WITHOUT_POWER_LOSS,
+        POWER_LOSS_NOT_TESTED_TEXT,
       ],
     };
   },

@@ -12,7 +12,7 @@ export interface SagaRunContext {
   /** How long a call that was sent in time may take to arrive, in ms. */
   readonly graceMs: number;
   /** While this is true, no fault is injected. */
-  readonly isSpared: boolean;
+  readonly areFaultsSuspended: boolean;
   /** The number of kills so far. Code compares it before and after a wait, to notice a kill. */
   readonly killCount: number;
   /** The keys that the services remember, over all sagas of the trial, each with the saga that has used it. */
@@ -23,5 +23,5 @@ export interface SagaRunContext {
   /** Reports that the orchestrator has broken a rule that no monitor checks. */
   reportViolation(clause: string, saw: string, reason?: Reason, saga?: string): void;
   /** True once a call has come after its service had forgotten the key. */
-  hasOutlivedKey: boolean;
+  sawCallAfterKeyExpiry: boolean;
 }

@@ -12,13 +12,13 @@ import type { Workflow } from './contract/workflow.ts';
 import { ServiceEffects } from './effects.ts';
 import { FaultPlan } from './faults.ts';
 import { Ledger } from './ledger.ts';
-import { changedEndReason } from './reasons/ends.ts';
+import { diagnoseChangedEnd } from './reasons/ends.ts';
 import { SagaTraceHistory } from './reasons/history.ts';
 import type { SagaRunContext } from './run-context.ts';
 import type { SagaCaseScenario, SagaPlan } from './scenario.ts';
-import { type Served, Services } from './services.ts';
+import { type ReplyOrNone, Services } from './services.ts';
 import type { ServiceCall } from './services-server.ts';
-import { SagaWitness } from './witness.ts';
+import { SagaTraceWriter } from './witness.ts';
 
 export interface ReportedEnd {
   readonly state: SagaEnd;
@@ -53,20 +53,20 @@ export class Saga {
   readonly ledger: Ledger;
   readonly effects: ServiceEffects;
   readonly services: Services;
-  readonly witness: SagaWitness;
+  readonly witness: SagaTraceWriter;
   readonly history: SagaTraceHistory;
   readonly faults: FaultPlan;
   private readonly context: SagaRunContext;
   /** When the orchestrator first confirmed the start, or a decision. The deadline counts from here at the latest. */
-  keptAt: number | undefined;
+  confirmedAt: number | undefined;
   /** The end that the orchestrator has reported, unless a decision or a bounce has come since. */
   outcome: ReportedEnd | undefined;
   /** The clause that a change of that end would break: the general rule, or that of a repeated start or a restart since the end. */
-  sinceTheEnd: 'CONTRACT-END' | 'CONTRACT-START' | 'SAGA-26' = 'CONTRACT-END';
+  clauseIfEndChanges: 'CONTRACT-END' | 'CONTRACT-START' | 'SAGA-26' = 'CONTRACT-END';
   /** True if a kill has cut off one of the saga's calls, and none has come since. */
-  isCutOff = false;
+  isInterruptedByKill = false;
   /** True once the harness has stopped waiting for the saga's end. */
-  isGivenUp = false;
+  isAbandoned = false;
   posts = 0;
   /** If set, it reads the orchestrator's journal before a POST is served. */
   readJournal: ((step: string, key: string) => Promise<void>) | undefined;
@@ -82,7 +82,7 @@ export class Saga {
     this.workflow = workflow;
     this.begunAt = context.now();
     const ledger = new Ledger(workflow, input, this.begunAt);
-    const witness = new SagaWitness(this.label, recorder, () => context.now());
+    const witness = new SagaTraceWriter(this.label, recorder, () => context.now());
     this.ledger = ledger;
     this.witness = witness;
     this.history = new SagaTraceHistory(witness.lines);
@@ -92,13 +92,13 @@ export class Saga {
     const { effects, faults } = this;
     const { outage = LASTING_READS } = scenario;
     this.services = new Services({ context, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
-    for (const each of ledger.steps) each.isClosed = each.name === plan.refuses;
+    for (const each of ledger.steps) each.refusesNewEffects = each.name === plan.refuses;
     witness.started(ledger, context.graceMs);
   }
 
   /** The latest time at which the saga's deadline can lie. */
   get deadline(): number {
-    return (this.keptAt ?? this.context.now()) + this.workflow.deadline_ms;
+    return (this.confirmedAt ?? this.context.now()) + this.workflow.deadline_ms;
   }
 
   /** Reports that the orchestrator has broken a rule with this saga. */
@@ -109,24 +109,24 @@ export class Saga {
   /** Forgets the end, since a decision or a bounce has come. */
   reopen(): void {
     this.outcome = undefined;
-    this.keptAt = undefined;
-    this.sinceTheEnd = 'CONTRACT-END';
+    this.confirmedAt = undefined;
+    this.clauseIfEndChanges = 'CONTRACT-END';
     this.services.reopen();
   }
 
-  async serve(call: ServiceCall): Promise<Served> {
+  async serve(call: ServiceCall): Promise<ReplyOrNone> {
     const { killCount: killsBefore } = this.context;
-    this.isCutOff = false;
+    this.isInterruptedByKill = false;
     const served = await this.answer(call, killsBefore);
-    if (this.context.killCount !== killsBefore) this.isCutOff = true;
+    if (this.context.killCount !== killsBefore) this.isInterruptedByKill = true;
     return served;
   }
 
-  private async answer({ method, path, key: given, body }: ServiceCall, killsBefore: number): Promise<Served> {
+  private async answer({ method, path, key: given, body }: ServiceCall, killsBefore: number): Promise<ReplyOrNone> {
     const { context, ledger, services, outcome } = this;
     const [name = '', inverse, ...more] = path;
-    const stepLedger = ledger.of(name);
-    const refuse = (error: string): Served => {
+    const stepLedger = ledger.stepNamed(name);
+    const refuse = (error: string): ReplyOrNone => {
       context.reportViolation('CONTRACT-SERVICES', `${method} {url}/${path.join('/')}: ${error}`);
       return { status: 400, body: { error } };
     };
@@ -139,13 +139,15 @@ export class Saga {
       return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
     if (outcome !== undefined && context.now() >= outcome.at + context.graceMs)
       this.reportViolation(
-        this.sinceTheEnd,
+        this.clauseIfEndChanges,
         `${path.join('/')} is POSTed after the saga has ended as ${outcome.state}`,
-        changedEndReason(this),
+        diagnoseChangedEnd(this),
       );
     await this.readJournal?.(name, key);
     if (context.killCount !== killsBefore) return null;
     this.posts++;
-    return inverse === undefined ? services.do(stepLedger, key, body, this.deadline) : services.undo(stepLedger, key, body);
+    return inverse === undefined
+      ? services.do(stepLedger, key, body, this.deadline)
+      : services.undo(stepLedger, key, body);
   }
 }

@@ -5,10 +5,10 @@
  */
 import * as z from 'zod';
 import { A_YEAR_MS, workflowSchema } from './contract/workflow.ts';
-import { plannedSchema } from './faults.ts';
+import { plannedCallFaultSchema } from './faults.ts';
 
-export const MOST_SAGAS = 30;
-export const MOST_PLANNED = 32;
+export const MAX_OPEN_SAGAS = 30;
+export const MAX_PLANNED_FAULTS = 32;
 
 const name = z.string().min(1).max(128);
 const ms = z.int().min(0).max(A_YEAR_MS);
@@ -29,7 +29,7 @@ const sagaSchema = z.strictObject({
     .strictObject({ hold: name, at: name })
     .optional()
     .describe('A hold expires when a later step takes effect.'),
-  faults: z.array(plannedSchema).max(MOST_PLANNED).optional(),
+  faults: z.array(plannedCallFaultSchema).max(MAX_PLANNED_FAULTS).optional(),
   isLater: flag.describe('It is started when those before it have ended.'),
   outlasts: flag.describe('What is late in it takes effect only when the other sagas have ended.'),
 });
@@ -41,12 +41,12 @@ export type SagaPlan = z.infer<typeof sagaSchema>;
  * for a saga that was never started. After the last action the results are asked for again.
  */
 const AFTERWARDS = ['kill', 'start', 'ask', 'wait', 'accept', 'retry', 'bounce', 'stranger'] as const;
-export type Afterwards = (typeof AFTERWARDS)[number];
+export type FinalAction = (typeof AFTERWARDS)[number];
 
 export const scenarioSchema = z
   .strictObject({
     workflows: z.array(workflowSchema).min(1).max(4),
-    sagas: z.array(sagaSchema).min(1).max(MOST_SAGAS),
+    sagas: z.array(sagaSchema).min(1).max(MAX_OPEN_SAGAS),
     hasLongIds: flag.describe('Ids of sagas have 128 characters, and differ only at their end.'),
     effectIds: z.enum(['digits', 'long', 'odd']).optional(),
     downMs: ms.optional().describe('How long it stays down after a kill; in real time only after the first one.'),

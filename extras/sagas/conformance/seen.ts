@@ -15,7 +15,11 @@ const CALLED: Readonly<Record<string, string>> = {
 };
 
 /** `completing` is the observation that completes the violation. `applied` has the steps whose effect is applied in the end. */
-export function seenAt(completing: Observation, { property, rule }: Broken, applied: readonly string[]): string {
+export function describeViolation(
+  completing: Observation,
+  { property, rule }: Broken,
+  applied: readonly string[],
+): string {
   const step = childOf(completing) ?? 'the saga';
   const how = CALLED[property] ?? `against this rule: ${lowered(rule)}`;
   switch (completing.type) {

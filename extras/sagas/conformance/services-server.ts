@@ -6,11 +6,14 @@
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
-import { type Answered, OutlivingServer } from '../../../conformance/harness/process/wire/outliving-server.ts';
+import {
+  CrashSurvivingServer,
+  type ResponseWriter,
+} from '../../../conformance/harness/process/wire/outliving-server.ts';
 import { yieldToEventLoop } from '../../../conformance/io/clock.ts';
-import { decoded, jsonIn } from '../../../model/lenient.ts';
+import { decodeUrlPart, parseJsonOrUndefined } from '../../../model/lenient.ts';
 import type { Body } from './call-rules.ts';
-import type { Served, ServiceReply } from './services.ts';
+import type { ReplyOrNone, ServiceReply } from './services.ts';
 
 export interface ServiceCall {
   readonly method: string;
@@ -20,9 +23,9 @@ export interface ServiceCall {
   readonly body: Body;
 }
 
-export class ServicesServer extends OutlivingServer {
+export class ServicesServer extends CrashSurvivingServer {
   /** The current trial sets this function. It returns undefined if there is no such saga, and a promise of null to send no response. */
-  serve: (saga: string, call: ServiceCall) => Promise<Served> | undefined = () => undefined;
+  serve: (saga: string, call: ServiceCall) => Promise<ReplyOrNone> | undefined = () => undefined;
 
   urlOf(saga: string): string {
     return `${this.base}/${encodeURIComponent(saga)}`;
@@ -40,9 +43,12 @@ export class ServicesServer extends OutlivingServer {
   }
 
   /** The base class calls this for each request. `text` is undefined if the body is too long or was cut off. Null sends no response. */
-  protected async answer({ method = 'GET', url = '/', headers }: IncomingMessage, text?: string): Promise<Answered> {
+  protected async answer(
+    { method = 'GET', url = '/', headers }: IncomingMessage,
+    text?: string,
+  ): Promise<ResponseWriter> {
     if (text === undefined) return null;
-    const [, saga = '', ...path] = (url.split('?')[0] ?? '').split('/').map(decoded);
+    const [, saga = '', ...path] = (url.split('?')[0] ?? '').split('/').map(decodeUrlPart);
     const served = await this.serve(saga, { method, path, key: headers['idempotency-key'], body: bodyIn(text) });
     if (served === null) return null;
     return (response) => send(response, served ?? { status: 400, body: { error: `there is no saga at ${url}` } });
@@ -60,4 +66,4 @@ function send(response: ServerResponse, { status, body, retryAfterMs, isCut, sen
   else response.end(text, sent);
 }
 
-const bodyIn = (text: string): Body => Object(jsonIn(text));
+const bodyIn = (text: string): Body => Object(parseJsonOrUndefined(text));

@@ -10,12 +10,19 @@ import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Body, CallRules } from './call-rules.ts';
 import type { ServiceEffects } from './effects.ts';
-import { FAULTS, FAULTS_AT, type FaultPlan, isUnusualAnswer, type SagaFaultName, type ServiceFault } from './faults.ts';
+import {
+  FAULTS,
+  type FaultPlan,
+  isUnusualAnswer,
+  POSSIBLE_FAULTS_BY_VERB,
+  type SagaFaultName,
+  type ServiceFault,
+} from './faults.ts';
 import type { CallVerb, Ledger, StepLedger } from './ledger.ts';
 import { SagaTraceHistory } from './reasons/history.ts';
-import { leftReason } from './reasons/violations.ts';
+import { diagnoseStepNotUndone } from './reasons/violations.ts';
 import type { SagaRunContext } from './run-context.ts';
-import { NOTES, type SagaWitness } from './witness.ts';
+import { type SagaTraceWriter, TRACE_NOTES } from './witness.ts';
 
 export interface ServiceReply {
   readonly status: number;
@@ -28,14 +35,14 @@ export interface ServiceReply {
   readonly sent?: () => void;
 }
 /** Null means that no response comes. */
-export type Served = ServiceReply | null;
+export type ReplyOrNone = ServiceReply | null;
 
 export interface ServicesOptions {
   readonly context: SagaRunContext;
   readonly ledger: Ledger;
   readonly effects: ServiceEffects;
   readonly rules: CallRules;
-  readonly witness: SagaWitness;
+  readonly witness: SagaTraceWriter;
   readonly plan: FaultPlan;
   /** If true, the search may also choose a busy key, and error statuses other than 503. */
   readonly withAdded: boolean;
@@ -86,7 +93,7 @@ export class Services {
   killed(): void {
     const { context, stuck, stuckAt } = this;
     const isKept = context.now() > stuckAt + (context.hasVirtualClock ? 0 : KEPT_AFTER_MS * context.timeoutFactor);
-    if (stuck?.undo.isDenied !== true || !isKept) this.stuck = undefined;
+    if (stuck?.undo.isDefinitelyRefused !== true || !isKept) this.stuck = undefined;
     this.ledger.killed();
     for (const end of this.atKill.splice(0)) end();
   }
@@ -96,21 +103,21 @@ export class Services {
     this.ledger.reopen(this.context.now());
   }
 
-  async do(stepLedger: StepLedger, key: string, body: Body, deadline: number): Promise<Served> {
+  async do(stepLedger: StepLedger, key: string, body: Body, deadline: number): Promise<ReplyOrNone> {
     const { effects, rules, witness } = this.options;
     rules.do(stepLedger, body, deadline);
     const fault = this.countAndPickFault('do', stepLedger, key);
     if (!stepLedger.keys.has(key)) stepLedger.keys.set(key, false);
     witness.called(stepLedger, key);
-    const isKnown = effects.recalled(stepLedger, 'do', key) !== undefined;
-    if (fault.effect === 'refusal' && stepLedger.effects.length === 0) stepLedger.isClosed = true;
+    const isKnown = effects.idRememberedFor(stepLedger, 'do', key) !== undefined;
+    if (fault.effect === 'refusal' && stepLedger.effects.length === 0) stepLedger.refusesNewEffects = true;
     const isKeyInUse = effects.isRunning(stepLedger, 'do', key) && stepLedger.keys.get(key) === false;
     let reply: ServiceReply = BUSY;
     if (!isKeyInUse && fault.effect === 'late') {
-      if (!isKnown) effects.later(stepLedger, 'do', key, fault.reply === 'busy' ? 'running' : 'on its way');
+      if (!isKnown) effects.deferRequest(stepLedger, 'do', key, fault.reply === 'busy' ? 'running' : 'on its way');
     } else if (!isKeyInUse && fault.effect !== 'never') {
-      const id = effects.take(stepLedger, key);
-      stepLedger.do.isDenied ||= id === null;
+      const id = effects.applyStep(stepLedger, key);
+      stepLedger.do.isDefinitelyRefused ||= id === null;
       reply = id === null ? REFUSED : { status: 200, body: { id } };
     }
     const served = await this.deliver('do', stepLedger, fault, reply);
@@ -119,54 +126,64 @@ export class Services {
     return served;
   }
 
-  async undo(stepLedger: StepLedger, key: string, body: Body): Promise<Served> {
+  async undo(stepLedger: StepLedger, key: string, body: Body): Promise<ReplyOrNone> {
     const { effects, rules, witness } = this.options;
     const { context, stuck, ledger } = this;
     rules.undo(stepLedger, key, body);
-    if (stuck !== undefined && stuck !== stepLedger && stepLedger.undo.count === 0 && ledger.workflow.after_failed_inverse === 'stop')
+    if (
+      stuck !== undefined &&
+      stuck !== stepLedger &&
+      stepLedger.undo.count === 0 &&
+      ledger.workflow.after_failed_inverse === 'stop'
+    )
       context.reportViolation(
         'SAGA-43',
         `the inverse of ${stepLedger.name} begins after that of ${stuck.name} has failed`,
-        leftReason(new SagaTraceHistory(witness.lines), stuck),
+        diagnoseStepNotUndone(new SagaTraceHistory(witness.lines), stuck),
       );
     const fault = this.countAndPickFault('undo', stepLedger, key);
     stepLedger.inverseKeys.add(key);
     witness.undoCalled(stepLedger, key);
-    if (stepLedger.stands && effects.isInverseOfAnother(stepLedger, key))
+    if (stepLedger.isEffectApplied && effects.isInverseOfAnother(stepLedger, key))
       context.reportViolation(
         'SAGA-31',
         `the inverse of ${stepLedger.name} has a key that another saga has used, so the service reverses nothing`,
         reason('saga/inverse-key-of-another-saga', { step: stepLedger.name }),
       );
-    const isKnown = effects.recalled(stepLedger, 'undo', key) !== undefined;
-    stepLedger.undo.isDenied ||= fault.effect === 'refusal' && !isKnown && stepLedger.reversed === 0;
+    const isKnown = effects.idRememberedFor(stepLedger, 'undo', key) !== undefined;
+    stepLedger.undo.isDefinitelyRefused ||= fault.effect === 'refusal' && !isKnown && stepLedger.reversed === 0;
     const getsRealReply = fault.reply === 'true' && fault.delay === undefined && fault.kills !== true;
     let reply = ACCEPTED;
-    if (stepLedger.undo.isDenied) {
-      effects.drop(stepLedger, 'undo');
+    if (stepLedger.undo.isDefinitelyRefused) {
+      effects.dropLateRequests(stepLedger, 'undo');
       reply = REFUSED;
     } else if (effects.isRunning(stepLedger, 'undo', key)) reply = BUSY;
     else if (fault.effect === 'late' && !getsRealReply)
-      effects.later(stepLedger, 'undo', key, fault.reply === 'busy' ? 'running' : 'on its way');
-    else if ((fault.effect !== 'never' || getsRealReply) && effects.accept(stepLedger, key)) {
-      if (fault.effect === 'late') effects.later(stepLedger, 'undo', key, 'accepted');
+      effects.deferRequest(stepLedger, 'undo', key, fault.reply === 'busy' ? 'running' : 'on its way');
+    else if ((fault.effect !== 'never' || getsRealReply) && effects.acceptInverse(stepLedger, key)) {
+      if (fault.effect === 'late') effects.deferRequest(stepLedger, 'undo', key, 'accepted');
       else if (fault.effect !== 'never') effects.reverse(stepLedger);
     }
-    const isLast = (fault.reply === 503 || fault.reply === 429) && stepLedger.undo.inThisLife >= stepLedger.step.retries.attempts;
-    const fails = (isLast && !stepLedger.undo.isUnknown && !stepLedger.undo.isAccepted) || (reply === REFUSED && getsRealReply);
+    const isLast =
+      (fault.reply === 503 || fault.reply === 429) &&
+      stepLedger.undo.countSinceRestart >= stepLedger.step.retries.attempts;
+    const fails =
+      (isLast && !stepLedger.undo.isOutcomeUnknown && !stepLedger.undo.hasGot200) ||
+      (reply === REFUSED && getsRealReply);
     const { killCount: killsBefore } = context;
     const isClear = fails && (await this.letOthersBegin(stepLedger));
     const served = await this.deliver('undo', stepLedger, fault, reply, killsBefore);
     if (served === null) {
-      witness.note(stepLedger.name, NOTES.silent);
+      witness.note(stepLedger.name, TRACE_NOTES.silent);
       return null;
     }
-    if (isClear && this.stuck?.undo.isDenied !== true) [this.stuck, this.stuckAt] = [stepLedger, context.now()];
+    if (isClear && this.stuck?.undo.isDefinitelyRefused !== true)
+      [this.stuck, this.stuckAt] = [stepLedger, context.now()];
     witness.answered(stepLedger, 'inverse.answered', fails ? 'failed' : outcomeOf(served), served.status);
     return served;
   }
 
-  async read(stepLedger: StepLedger): Promise<Served> {
+  async read(stepLedger: StepLedger): Promise<ReplyOrNone> {
     const { rules, witness } = this.options;
     rules.read(stepLedger);
     const fault = this.countAndPickFault('read', stepLedger, '');
@@ -174,32 +191,34 @@ export class Services {
     const isFinal = status === 'final';
     let reply: ServiceReply = { status: 404, body: { final: isFinal } };
     if (status === 'none' || stepLedger.isReadOnly) reply = { status: 501, body: { error: 'this service cannot say' } };
-    else if (stepLedger.stands) reply = { status: 200, body: { state: 'committed', id: stepLedger.effects.at(-1) } };
+    else if (stepLedger.isEffectApplied)
+      reply = { status: 200, body: { state: 'committed', id: stepLedger.effects.at(-1) } };
     else if (stepLedger.effects.length > 0) reply = { status: 200, body: { state: 'reversed' } };
     else if (isFinal && fault.effect === 'now') this.close(stepLedger);
-    const { stands } = stepLedger;
+    const { isEffectApplied: stands } = stepLedger;
     const served = await this.deliver('read', stepLedger, fault, reply);
     const isTrue = served?.status === reply.status && served.isCut !== true;
     if (!isTrue || !(reply.status === 200 || (reply.status === 404 && isFinal))) {
-      stepLedger.unclearReads++;
-      if (!isTrue) witness.note(stepLedger.name, NOTES.unreadable);
-      else if (reply.status === 404 && stepLedger.do.isUnknown) witness.read(stepLedger, 'unknown');
+      stepLedger.inconclusiveReads++;
+      if (!isTrue) witness.note(stepLedger.name, TRACE_NOTES.unreadable);
+      else if (reply.status === 404 && stepLedger.do.isOutcomeUnknown) witness.read(stepLedger, 'unknown');
       return served;
     }
-    if (stands || reply.status === 404 || stepLedger.do.isUnknown) witness.read(stepLedger, stands ? 'committed' : 'absent');
-    else witness.note(stepLedger.name, NOTES.reversed);
-    stepLedger.isUnread = false;
-    stepLedger.do.isUnknown = false;
-    if (!stands) stepLedger.undo.isUnknown = false;
+    if (stands || reply.status === 404 || stepLedger.do.isOutcomeUnknown)
+      witness.read(stepLedger, stands ? 'committed' : 'absent');
+    else witness.note(stepLedger.name, TRACE_NOTES.reversed);
+    stepLedger.hasUnreadChange = false;
+    stepLedger.do.isOutcomeUnknown = false;
+    if (!stands) stepLedger.undo.isOutcomeUnknown = false;
     return served;
   }
 
   /** A final "not found" closes the keys that the service has seen; if there are none, it closes the step. */
   private close(stepLedger: StepLedger): void {
-    stepLedger.do.isDenied = true;
-    stepLedger.isClosed ||= stepLedger.keys.size === 0;
+    stepLedger.do.isDefinitelyRefused = true;
+    stepLedger.refusesNewEffects ||= stepLedger.keys.size === 0;
     for (const key of stepLedger.keys.keys()) stepLedger.keys.set(key, true);
-    this.options.effects.drop(stepLedger, 'do');
+    this.options.effects.dropLateRequests(stepLedger, 'do');
   }
 
   /** Counts a call, and returns its fault. */
@@ -208,20 +227,26 @@ export class Services {
     const calls = stepLedger[verb];
     const lifetime = stepLedger.step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
     calls.firstAt ??= context.now();
-    if (verb !== 'read' && context.now() > calls.firstAt + lifetime) context.hasOutlivedKey = true;
+    if (verb !== 'read' && context.now() > calls.firstAt + lifetime) context.sawCallAfterKeyExpiry = true;
     calls.count++;
-    calls.inThisLife++;
+    calls.countSinceRestart++;
     ledger.calls++;
     stepLedger.polls = verb === 'read' ? stepLedger.polls + 1 : 0;
     this.lastCall = preciseTime();
-    this.options.effects.catchUp(stepLedger, verb === 'read');
-    const { lasting } = calls;
+    this.options.effects.applyDueRequests(stepLedger, verb === 'read');
+    const { persistentFault: lasting } = calls;
     const lasts =
       lasting !== undefined && (lasting.fault.isStored !== true || lasting.key === key) && lasting.left-- > 0;
-    const name = context.isSpared ? undefined : this.options.plan.at(verb, stepLedger.name, this.offered(verb, stepLedger, lasts));
+    const name = context.areFaultsSuspended
+      ? undefined
+      : this.options.plan.at(verb, stepLedger.name, this.offered(verb, stepLedger, lasts));
     const fault: ServiceFault = name !== undefined ? FAULTS[name] : lasts ? lasting.fault : NO_FAULT;
     if (name !== undefined && fault.lasts === true)
-      calls.lasting = { fault, key, left: verb === 'read' ? this.options.outage - 1 : Number.POSITIVE_INFINITY };
+      calls.persistentFault = {
+        fault,
+        key,
+        left: verb === 'read' ? this.options.outage - 1 : Number.POSITIVE_INFINITY,
+      };
     return fault;
   }
 
@@ -230,7 +255,7 @@ export class Services {
     const { remembers_keys, status } = stepLedger.step.provider;
     if (stepLedger.polls > SEARCHED_POLLS || (verb === 'read' && status === 'none')) return [];
     const hasKeys = verb === 'undo' || (remembers_keys && !stepLedger.isReadOnly);
-    return FAULTS_AT[verb].filter((name) => {
+    return POSSIBLE_FAULTS_BY_VERB[verb].filter((name) => {
       const fault = FAULTS[name];
       if (lasts && name !== 'kill-before') return false;
       if (fault.kills === true) return this.context.mayKill;
@@ -251,7 +276,7 @@ export class Services {
     fault: ServiceFault,
     reply: ServiceReply,
     killsBefore = this.context.killCount,
-  ): Promise<Served> {
+  ): Promise<ReplyOrNone> {
     const { context, ledger } = this;
     const calls = stepLedger[verb];
     const at = context.now();
@@ -264,26 +289,30 @@ export class Services {
     const served = context.killCount === killsBefore ? this.replyOf(fault, reply, calls.count) : null;
     const outcome = served === null || served.isCut === true ? 'error' : outcomeOf(served);
     const isSettled = outcome === 'ok' || outcome === 'failed';
-    calls.isAccepted ||= served?.status === 200;
-    calls.isUnknown = !isSettled && (calls.isUnknown || outcome !== 'throttled');
-    if (calls.isUnknown || calls.isAccepted) calls.mayHaveActedAt ??= at;
-    const isAwaited = verb === 'read' && (served?.status === 404 || (stepLedger.stands && stepLedger.undo.count > 0));
-    ledger.isPausing = !isSettled || isAwaited;
+    calls.hasGot200 ||= served?.status === 200;
+    calls.isOutcomeUnknown = !isSettled && (calls.isOutcomeUnknown || outcome !== 'throttled');
+    if (calls.isOutcomeUnknown || calls.hasGot200) calls.mayHaveActedAt ??= at;
+    const isAwaited =
+      verb === 'read' && (served?.status === 404 || (stepLedger.isEffectApplied && stepLedger.undo.count > 0));
+    ledger.isBackoffDue = !isSettled || isAwaited;
     this.lastCall = preciseTime();
     if (context.killCount !== killsBefore) return null;
     calls.failed = isSettled ? undefined : { at, status: served?.status ?? 0 };
     if (served?.retryAfterMs !== undefined) {
-      calls.notBefore = context.now() + served.retryAfterMs;
+      calls.retryAfterEndsAt = context.now() + served.retryAfterMs;
       ledger.retryAfterMs = Math.max(ledger.retryAfterMs, served.retryAfterMs);
     }
-    const mayKill = ledger.isPausing && stepLedger.polls < SEARCHED_POLLS && context.cannotCrash === null;
-    if (mayKill && this.options.plan.at('waits', stepLedger.name, context.mayKill ? FAULTS_AT.waits : []) !== undefined)
+    const mayKill = ledger.isBackoffDue && stepLedger.polls < SEARCHED_POLLS && context.cannotCrash === null;
+    if (
+      mayKill &&
+      this.options.plan.at('waits', stepLedger.name, context.mayKill ? POSSIBLE_FAULTS_BY_VERB.waits : []) !== undefined
+    )
       context.killInPause(stepLedger.step.retries.backoff_ms);
     return served;
   }
 
   /** Under a virtual clock, a Retry-After is 12 seconds, or at times two hours if the saga has more than a day. In real time it is one second. */
-  private replyOf({ reply: how, kills }: ServiceFault, reply: ServiceReply, count: number): Served {
+  private replyOf({ reply: how, kills }: ServiceFault, reply: ServiceReply, count: number): ReplyOrNone {
     if (how === 'busy') return BUSY;
     if (how === 'none') return null;
     if (how === 'true') return kills === true ? { ...reply, sent: () => this.context.kill() } : reply;
@@ -301,7 +330,8 @@ export class Services {
    * false if other calls go on, so that a later inverse may have crossed the failure.
    */
   private async letOthersBegin(failing: StepLedger): Promise<boolean> {
-    const isApart = (each: StepLedger) => each !== failing && each.stands && !failing.builtOn.includes(each.name);
+    const isApart = (each: StepLedger) =>
+      each !== failing && each.isEffectApplied && !failing.dependencies.includes(each.name);
     return !this.ledger.steps.some(isApart) || this.waitForQuiet(this.options.holdMs);
   }
 

@@ -3,15 +3,15 @@
  * source of choices, so changing the order of the draws changes what a seed means.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
-import { A_YEAR_MS, builtOn, type ContractStep, type Workflow } from './contract/workflow.ts';
-import { ANY_SHAPE, step, workflow } from './workflows.ts';
+import { A_YEAR_MS, type ContractStep, transitiveDependencies, type Workflow } from './contract/workflow.ts';
+import { ARBITRARY_WORKFLOW_NAME, step, workflow } from './workflows.ts';
 
 /** What an orchestrator can run, and so what may be drawn for it. */
-export interface TargetRange {
+export interface TargetAbilities {
   /** The only workflows that it runs, or undefined if it interprets any document. */
   readonly workflows: readonly Workflow[] | undefined;
   /** True for the user's own workflow, whose services must stay as its document says. */
-  readonly isGiven: boolean;
+  readonly isUsersWorkflow: boolean;
   readonly hasVirtualClock: boolean;
   readonly hasJournal: boolean;
   readonly hasDecisions: boolean;
@@ -46,7 +46,7 @@ function shapeOf(dice: Dice): readonly (readonly number[])[] {
 }
 
 /** Draws one of the workflows that the target runs, or else makes a new one of this shape. */
-export function workflowFor(dice: Dice, { workflows }: TargetRange, shape = shapeOf(dice)): Workflow {
+export function drawWorkflow(dice: Dice, { workflows }: TargetAbilities, shape = shapeOf(dice)): Workflow {
   if (workflows !== undefined) return dice.one(workflows);
   const names = dice.shuffled([...NAMES, ...ODD_NAMES]);
   const services = dice.one([1, 2, NAMES.length]);
@@ -58,24 +58,31 @@ export function workflowFor(dice: Dice, { workflows }: TargetRange, shape = shap
     const { compensation: _, ...without } = plain;
     return dice.chance(0.6) ? { ...plain, when: dice.one(['insured', 'express']) } : { ...without, class: 'read-only' };
   });
-  return workflow(ANY_SHAPE, dice.chance(0.5) ? dice.shuffled(steps) : steps);
+  return workflow(ARBITRARY_WORKFLOW_NAME, dice.chance(0.5) ? dice.shuffled(steps) : steps);
 }
 
 /**
  * Draws a workflow's times and the traits of its services. `backoffMs` is the pause between tries, and `withAdded` allows services that forget keys. In
  * real time only short times are waited for; long ones show what overflows.
  */
-export function timed(dice: Dice, document: Workflow, target: TargetRange, backoffMs: number, withAdded: boolean): Workflow {
+export function withRandomTimesAndTraits(
+  dice: Dice,
+  document: Workflow,
+  target: TargetAbilities,
+  backoffMs: number,
+  withAdded: boolean,
+): Workflow {
   const long = () => dice.one([60_000, 60_000, 8 * DAY_MS, 30 * DAY_MS, 90 * DAY_MS, A_YEAR_MS]);
   const shortMs = (most: number) => Math.min(A_YEAR_MS, backoffMs * dice.magnitude(2, most));
   const ampleMs = () => Math.max(long(), Math.min(A_YEAR_MS, backoffMs * 2_000));
   const traits = new Map<string, ContractStep['provider']>();
   const steps = document.steps.map((each): ContractStep => {
-    if (target.isGiven)
+    if (target.isUsersWorkflow)
       return target.hasVirtualClock
         ? each
         : { ...each, retries: { ...each.retries, backoff_ms: Math.min(backoffMs, each.retries.backoff_ms) } };
-    const forgets = withAdded && dice.chance(0.25) && { forgets_keys_after_ms: target.hasVirtualClock ? shortMs(6) : 150 };
+    const forgets = withAdded &&
+      dice.chance(0.25) && { forgets_keys_after_ms: target.hasVirtualClock ? shortMs(6) : 150 };
     const provider = traits.get(each.provider.name) ?? {
       ...each.provider,
       remembers_keys: dice.chance(0.6),
@@ -93,7 +100,7 @@ export function timed(dice: Dice, document: Workflow, target: TargetRange, backo
       retries: { attempts: dice.one([1, 2, 2, 3, 3, 3, 5]), backoff_ms: backoffMs },
     };
   });
-  if (target.isGiven) return { ...document, steps };
+  if (target.isUsersWorkflow) return { ...document, steps };
   const deadline_ms = target.hasVirtualClock
     ? dice.chance(0.2)
       ? shortMs(30)
@@ -105,11 +112,11 @@ export function timed(dice: Dice, document: Workflow, target: TargetRange, backo
 }
 
 /** Returns the step that builds on the most others. */
-export const deepestOf = (document: Workflow): ContractStep =>
+export const deepestStepOf = (document: Workflow): ContractStep =>
   document.steps.reduce((one, other) =>
-    builtOn(document, other).length > builtOn(document, one).length ? other : one,
+    transitiveDependencies(document, other).length > transitiveDependencies(document, one).length ? other : one,
   );
 
 /** Returns the input with which no step is skipped. */
-export const takingAll = ({ steps }: Workflow): Record<string, true> =>
+export const inputSkippingNoStep = ({ steps }: Workflow): Record<string, true> =>
   Object.fromEntries(steps.flatMap(({ when }) => (when === undefined ? [] : [[when, true]])));

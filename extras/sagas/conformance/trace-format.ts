@@ -3,9 +3,13 @@
  * the name of its step.
  */
 
-import { isEcho, type TraceFormat, withoutTrialName } from '../../../conformance/harness/runner/schedule-lines.ts';
+import {
+  repeatsCrashOrRestart,
+  type TraceFormat,
+  withoutTrialName,
+} from '../../../conformance/harness/runner/schedule-lines.ts';
 import type { Observation } from '../../../model/observation.ts';
-import { eventWords } from '../../../properties/event-words.ts';
+import { phraseOfObservation } from '../../../properties/event-words.ts';
 
 const HIDDEN: readonly Observation['type'][] = ['saga.started', 'saga.reconciled', 'saga.ended'];
 
@@ -39,11 +43,11 @@ function sentenceOf(each: Observation): string {
     case 'fault':
       return each.fault;
     default:
-      return withoutTrialName(eventWords(each));
+      return withoutTrialName(phraseOfObservation(each));
   }
 }
 
 export const SAGA_TRACE_FORMAT: TraceFormat = {
-  isShown: ({ type }, trace, index) => !HIDDEN.includes(type) && !isEcho(trace, index),
+  isShown: ({ type }, trace, index) => !HIDDEN.includes(type) && !repeatsCrashOrRestart(trace, index),
   sentenceOf,
 };

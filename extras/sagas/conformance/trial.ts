@@ -20,9 +20,9 @@ import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { clauseBroken } from './clauses.ts';
 import type { SagaMethods } from './contract/methods.ts';
-import { runnable, type Workflow } from './contract/workflow.ts';
+import { type Workflow, withContractDefaults } from './contract/workflow.ts';
 import { OrchestratorHost } from './host.ts';
-import { firstReason } from './reasons/first.ts';
+import { diagnoseFirstViolation } from './reasons/first.ts';
 import type { SagaRunContext } from './run-context.ts';
 import type { Saga } from './saga.ts';
 import { SAGA_TRACE_FORMAT } from './trace-format.ts';
@@ -62,7 +62,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
   readonly keys: SagaRunContext['keys'] = new Map();
   /** `verdict.ts` turns these into checks when the case ends. */
   readonly findings: SagaFinding[] = [];
-  hasOutlivedKey = false;
+  sawCallAfterKeyExpiry = false;
   killCount = 0;
   /** The calls to services that have no response yet. */
   readonly openCalls = new Set<object>();
@@ -70,15 +70,15 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
   lastCall = 0;
   restartedAt: number | undefined;
   /** The real time from which a kill in a pause is due. */
-  killFrom: number | undefined;
+  killDueAt: number | undefined;
   /** How long the orchestrator stays down after the next kill. */
   downMs = 0;
   /** Is called after every call to a service, once that is served. */
   onCallServed: (saga: Saga) => void = () => {};
   /** True if every saga has ended without a violation, so that the process may serve another schedule. */
-  isClean = false;
+  hasEndedCleanly = false;
   /** While this is true, no fault is injected. */
-  isSpared = false;
+  areFaultsSuspended = false;
   private readonly violationsWithClause: SagaTrial['violations'][number][] = [];
   private startTime: number | undefined;
 
@@ -93,7 +93,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
       if (saga === undefined) return undefined;
       /** A saga that is given up, or outlasts a restart, may poll for months, and must not hide that the others are silent. */
       const note = () => {
-        if (!saga.isGivenUp && !(saga.effects.isHeldBack && this.killCount > 0)) this.lastCall = this.now();
+        if (!saga.isAbandoned && !(saga.effects.defersLateRequests && this.killCount > 0)) this.lastCall = this.now();
       };
       this.openCalls.add(call);
       note();
@@ -116,7 +116,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
 
   /** The workflow that the user has given. */
   get given(): Workflow | undefined {
-    return this.options.workflow && runnable(this.options.workflow);
+    return this.options.workflow && withContractDefaults(this.options.workflow);
   }
 
   get mayKill(): boolean {
@@ -162,14 +162,15 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
   }
 
   override reasonsFor(check: TrialCheck): readonly Reason[] {
-    const first = firstReason(this.findings, this.violations, this.sagas);
+    const first = diagnoseFirstViolation(this.findings, this.violations, this.sagas);
     return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
   }
 
   /** Among many sagas, only the one that has failed is shown, since the others would hide its steps. */
   override timeline(): Timeline {
     const { trace, violations, properties, judgement } = this.recorder;
-    const label = this.sagas.length > MAX_SAGAS_IN_TIMELINE && violations.length === 0 ? this.findings[0]?.saga : undefined;
+    const label =
+      this.sagas.length > MAX_SAGAS_IN_TIMELINE && violations.length === 0 ? this.findings[0]?.saga : undefined;
     const about = label === undefined ? trace : trace.filter(({ composite }) => composite === label);
     return trialTimeline({ trace: about, violations, properties, judgement }, SAGA_TRACE_FORMAT, this.failures);
   }
@@ -179,23 +180,24 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
   }
 
   kill(): void {
-    this.killFrom = undefined;
-    if (this.cannotCrash !== null || !this.incarnations.pullPlug()) return;
+    this.killDueAt = undefined;
+    if (this.cannotCrash !== null || !this.incarnations.killAtOnce()) return;
     this.killCount++;
     this.openCalls.clear();
     for (const saga of this.sagas) {
       saga.witness.crashed();
       saga.services.killed();
-      saga.isCutOff ||= saga.effects.isHeldBack && saga.ledger.pending.size > 0;
-      if (saga.outcome !== undefined && saga.sinceTheEnd === 'CONTRACT-END') saga.sinceTheEnd = 'SAGA-26';
+      saga.isInterruptedByKill ||= saga.effects.defersLateRequests && saga.ledger.pending.size > 0;
+      if (saga.outcome !== undefined && saga.clauseIfEndChanges === 'CONTRACT-END') saga.clauseIfEndChanges = 'SAGA-26';
     }
   }
 
   /** In a test with power cuts, the base class asks this at each sync to disk. It returns the function that kills, or undefined if no kill may come now. */
-  override interruption = () => (this.isSpared || this.isDown || !this.mayKill ? undefined : () => this.kill());
+  override interruption = () =>
+    this.areFaultsSuspended || this.isDown || !this.mayKill ? undefined : () => this.kill();
 
   killInPause(ms: number): void {
-    this.killFrom ??= preciseTime() + (this.hasVirtualClock ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));
+    this.killDueAt ??= preciseTime() + (this.hasVirtualClock ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));
   }
 
   /** Restarts the orchestrator if it is down, as often as it is killed meanwhile, and repeats every `saga.start` that it has not confirmed. */
@@ -212,7 +214,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
       if ((await this.incarnations.start(0)) === undefined) continue;
       this.lastCall = this.now();
       this.restartedAt = this.now();
-      for (const saga of this.sagas) if (saga.keptAt === undefined) await this.startSaga(saga);
+      for (const saga of this.sagas) if (saga.confirmedAt === undefined) await this.startSaga(saga);
     }
   }
 
@@ -221,12 +223,12 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
     if (this.isDown) return;
     const { id, workflow, label, plan } = saga;
     const { businessKey = `object-${plan.name}`, input = {} } = plan;
-    if (saga.keptAt !== undefined) saga.witness.startedAgain();
+    if (saga.confirmedAt !== undefined) saga.witness.startedAgain();
     const url = this.host.server.urlOf(label);
     const answer = await this.incarnations.ask('saga.start', { saga: id, workflow, url, businessKey, input });
-    if (answer.kind === 'answered') saga.keptAt ??= this.now();
+    if (answer.kind === 'answered') saga.confirmedAt ??= this.now();
     if (answer.kind !== 'error') return;
-    if (saga.keptAt !== undefined)
+    if (saga.confirmedAt !== undefined)
       return this.reportViolation('CONTRACT-START', `a repeated start fails: ${answer.message}`);
     const failed = `saga.start failed: ${answer.message}`;
     /** Once the orchestrator has started other sagas, or if the id is unusual, an error is a violation and not only a problem of the adapter. */
@@ -238,7 +240,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
     const { host, options } = this;
     host.sagas += this.sagas.length;
     host.server.serve = () => undefined;
-    const isReusable = this.isClean && !this.isDown && host.sagas < MOST_SAGAS_IN_A_HOST;
+    const isReusable = this.hasEndedCleanly && !this.isDown && host.sagas < MOST_SAGAS_IN_A_HOST;
     await (isReusable && options.reuse !== undefined ? options.reuse.leave(host) : host.end());
   }
 }

@@ -7,7 +7,7 @@
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { SagaCaseRun } from './case-run.ts';
 import type { SagaCase } from './cases/case.ts';
-import { seenAt } from './seen.ts';
+import { describeViolation } from './seen.ts';
 import type { SagaFinding, SagaTrial } from './trial.ts';
 
 interface Violated extends SagaFinding {
@@ -20,7 +20,7 @@ interface Violated extends SagaFinding {
 const ENDS: readonly string[] = ['saga.closed', 'saga.escalated'];
 
 /** Says whether slowness could explain a violation: a slow orchestrator may seem to have stopped, and its call may arrive after its key was forgotten. */
-const mayBeDueToSlowness = ({ hasOutlivedKey }: SagaTrial, { property }: Violated): boolean =>
+const mayBeDueToSlowness = ({ sawCallAfterKeyExpiry: hasOutlivedKey }: SagaTrial, { property }: Violated): boolean =>
   property === 'SAGA-CLOSE' || hasOutlivedKey;
 
 export async function runSagaCase(each: SagaCase, trial: SagaTrial): Promise<void> {
@@ -45,12 +45,12 @@ export async function runSagaCase(each: SagaCase, trial: SagaTrial): Promise<voi
   if (!isFound && each.injector === undefined) caseRun.requirePlannedFaults();
   for (const clause of each.clauses)
     if (!trial.checks.some((made) => made.clause === clause)) trial.check({ clause, ok: true, saw: 'kept' });
-  trial.isClean = !isFound && trial.sagas.every(({ isGivenUp }) => !isGivenUp);
+  trial.hasEndedCleanly = !isFound && trial.sagas.every(({ isAbandoned: isGivenUp }) => !isGivenUp);
 }
 
 /** Returns the distinct violations with their clauses. A repeated step breaks the case's clause `doubled`, or that of a second start after the end. */
 function violatedIn(
-  { recorder, sagas, hasOutlivedKey, violations }: SagaTrial,
+  { recorder, sagas, sawCallAfterKeyExpiry: hasOutlivedKey, violations }: SagaTrial,
   { doubled }: SagaCase,
 ): readonly Violated[] {
   const { trace, properties } = recorder;
@@ -60,8 +60,8 @@ function violatedIn(
     if (completing === undefined || saga === undefined) return [];
     const isAgain = completing.type.startsWith('step.') && (property === 'SAGA-DOUBLE' || property === 'SAGA-KEY');
     const isEnd = (each: typeof completing) => each.composite === composite && ENDS.includes(each.type);
-    const isRestarted = saga.sinceTheEnd === 'CONTRACT-START' && trace.slice(0, seq).some(isEnd);
-    const afterTheEnd = isRestarted && !hasOutlivedKey ? saga.sinceTheEnd : undefined;
+    const isRestarted = saga.clauseIfEndChanges === 'CONTRACT-START' && trace.slice(0, seq).some(isEnd);
+    const afterTheEnd = isRestarted && !hasOutlivedKey ? saga.clauseIfEndChanges : undefined;
     const rule = properties.find(({ id }) => id === property)?.rule ?? property;
     const clause = (isAgain ? (doubled ?? afterTheEnd) : undefined) ?? broken;
     return [
@@ -70,7 +70,7 @@ function violatedIn(
         rule,
         clause,
         harm: property === 'SAGA-KEY' || property === 'SAGA-ORDER' ? undefined : reason,
-        saw: seenAt(completing, { property, rule }, saga.ledger.appliedSteps),
+        saw: describeViolation(completing, { property, rule }, saga.ledger.appliedSteps),
       },
     ];
   });

@@ -5,13 +5,13 @@
  */
 
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
-import { CouldNotRun, NotJudged, Unanswered } from '../../../conformance/io/could-not-run.ts';
+import { CouldNotRun, NotJudged, UnansweredCall } from '../../../conformance/io/could-not-run.ts';
 import { clearTimeout, setTimeout } from '../../../conformance/io/timers.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
-import { LATE_BY, LATEST_MS } from './effects.ts';
+import { DEFAULT_LATE_BY, MAX_LATE_REQUEST_MS } from './effects.ts';
 import { LONGEST_PAUSE_MS } from './ends.ts';
-import { changedEndReason, lateReason, stoppedReason } from './reasons/ends.ts';
+import { diagnoseChangedEnd, diagnoseMissedDeadline, diagnoseStall } from './reasons/ends.ts';
 import type { ReportedEnd, Saga } from './saga.ts';
 import type { SagaCaseScenario } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
@@ -31,7 +31,7 @@ const NEAR_MS = 3_000;
  */
 const MAX_CALLS = { afterFailure: 1_000, otherwise: 50_000 } as const;
 
-export interface WaitingOptions {
+export interface SagaPollerOptions {
   readonly trial: SagaTrial;
   readonly scenario: SagaCaseScenario;
   /** A generated schedule ends at its first violation. */
@@ -52,8 +52,8 @@ interface Awaited {
   progress: { readonly count: number; readonly at: number; readonly calls: number };
 }
 
-export class Waiting {
-  private readonly options: WaitingOptions;
+export class SagaPoller {
+  private readonly options: SagaPollerOptions;
   private readonly trial: SagaTrial;
   private readonly awaited = new Map<Saga, Awaited>();
   private readonly polls: number;
@@ -64,10 +64,10 @@ export class Waiting {
   private idleRounds = 0;
   private startedAgainAt = 0;
 
-  constructor(options: WaitingOptions) {
+  constructor(options: SagaPollerOptions) {
     this.options = options;
     this.trial = options.trial;
-    this.polls = (options.scenario.lateBy ?? LATE_BY).reads + FURTHER_POLLS;
+    this.polls = (options.scenario.lateBy ?? DEFAULT_LATE_BY).reads + FURTHER_POLLS;
     this.trial.onCallServed = (saga) => {
       const awaited = this.awaited.get(saga);
       if (awaited !== undefined)
@@ -77,12 +77,12 @@ export class Waiting {
   }
 
   /** Polls until each of these sagas has reported an end, or is given up. */
-  async until(sagas: readonly Saga[]): Promise<void> {
+  async untilSagasEnd(sagas: readonly Saga[]): Promise<void> {
     const { trial, awaited } = this;
     const { scenario, isGenerated } = this.options;
     trial.lastCall = trial.now();
     this.startedAgainAt = trial.now();
-    for (const saga of sagas.filter(({ isGivenUp }) => !isGivenUp)) {
+    for (const saga of sagas.filter(({ isAbandoned: isGivenUp }) => !isGivenUp)) {
       const progress = { count: -1, at: 0, calls: 0 };
       awaited.set(saga, { askFrom: 0, askedAt: 0, asking: undefined, calls: -1, progress });
     }
@@ -90,7 +90,7 @@ export class Waiting {
       if (trial.isDown) ms = 0;
       await trial.ensureUp();
       if (trial.hasVirtualClock) await this.advance(ms);
-      if (preciseTime() >= (trial.killFrom ?? Number.POSITIVE_INFINITY)) trial.kill();
+      if (preciseTime() >= (trial.killDueAt ?? Number.POSITIVE_INFINITY)) trial.kill();
       if (trial.isDown) continue;
       if (scenario.startsAgain === 'always' && trial.now() - this.startedAgainAt >= START_AGAIN_MS) {
         this.startedAgainAt = trial.now();
@@ -108,21 +108,21 @@ export class Waiting {
       if (trial.hasVirtualClock) ms = this.nextAdvanceMs();
       else await this.sleepUntilDue();
     }
-    trial.killFrom = undefined;
+    trial.killDueAt = undefined;
   }
 
   /** Lets this much time pass, in which the orchestrator does what is due. */
-  async pass(ms: number): Promise<void> {
+  async letTimePass(ms: number): Promise<void> {
     await this.trial.ensureUp();
     await (this.trial.hasVirtualClock ? this.advance(ms) : sleep(ms));
   }
 
   /** Gives an orchestrator that has ended its sagas the time to make a further call, which would be a violation. */
-  async linger(realMs: number): Promise<void> {
+  async watchForExtraCalls(realMs: number): Promise<void> {
     const { trial } = this;
-    await this.pass(trial.hasVirtualClock ? 0 : realMs);
+    await this.letTimePass(trial.hasVirtualClock ? 0 : realMs);
     if (trial.hasVirtualClock && this.nextTimerAt !== undefined && this.nextTimerAt - trial.now() <= LONGEST_PAUSE_MS)
-      await this.pass(Math.max(0, this.nextTimerAt - trial.now()));
+      await this.letTimePass(Math.max(0, this.nextTimerAt - trial.now()));
   }
 
   // ---- polls --------------------------------------------------------------------------------------------------------
@@ -132,12 +132,12 @@ export class Waiting {
     const { trial } = this;
     if (each.asking !== undefined || trial.isDown) return false;
     const isOverdue = this.isSilent || this.isLate(saga);
-    if (saga.isCutOff && (trial.hasVirtualClock || this.options.scenario.isUnasked === true)) {
+    if (saga.isInterruptedByKill && (trial.hasVirtualClock || this.options.scenario.isUnasked === true)) {
       const mayCall = !trial.hasVirtualClock || this.nextTimerAt !== undefined;
       if (mayCall && !isOverdue && trial.now() < saga.deadline) return false;
       if (trial.now() < saga.deadline) each.callsUnasked ??= saga.ledger.calls;
       trial.lastCall = trial.now();
-      saga.isCutOff = false;
+      saga.isInterruptedByKill = false;
       return true;
     }
     if (!trial.hasVirtualClock) return preciseTime() >= each.askFrom;
@@ -153,7 +153,7 @@ export class Waiting {
       const answer = await trial.incarnations.ask('saga.result', { saga: saga.id });
       if (this.awaited.get(saga) !== each || answer.kind === 'crashed') return;
       if (answer.kind === 'error') {
-        const clause = saga.outcome === undefined ? 'SAGA-26' : saga.sinceTheEnd;
+        const clause = saga.outcome === undefined ? 'SAGA-26' : saga.clauseIfEndChanges;
         if (saga.ledger.kills > 0 || saga.outcome !== undefined)
           saga.reportViolation(
             clause,
@@ -173,7 +173,8 @@ export class Waiting {
       this.options.ended(saga, { state, open, at: trial.now() });
     } catch (error) {
       /** A request that the orchestrator keeps open beyond the timeout is a long poll, and is made again. */
-      const isKeptOpen = error instanceof Unanswered && preciseTime() - since >= trial.options.responseTimeoutMs - 1;
+      const isKeptOpen =
+        error instanceof UnansweredCall && preciseTime() - since >= trial.options.responseTimeoutMs - 1;
       if ((!isKeptOpen || trial.hasVirtualClock) && this.awaited.get(saga) === each) this.error ??= error;
     } finally {
       each.asking = undefined;
@@ -186,7 +187,7 @@ export class Waiting {
       saga.reportViolation(
         'SAGA-26',
         'after a restart it calls nothing until it is asked for the saga',
-        stoppedReason(saga, this.trial.sagas, true),
+        diagnoseStall(saga, this.trial.sagas, true),
       );
     this.awaited.delete(saga);
   }
@@ -206,7 +207,7 @@ export class Waiting {
       saga.reportViolation(
         'SAGA-71',
         'it goes on after its deadline, and hands nothing to a person',
-        stoppedReason(saga, trial.sagas) ?? lateReason(saga.history),
+        diagnoseStall(saga, trial.sagas) ?? diagnoseMissedDeadline(saga.history),
       );
       this.giveUp(saga, false);
     } else if (ledger.calls > MAX_CALLS[trial.hasFailed ? 'afterFailure' : 'otherwise']) {
@@ -215,24 +216,24 @@ export class Waiting {
     } else if (this.isSilent) {
       if (saga.outcome !== undefined)
         saga.reportViolation(
-          saga.sinceTheEnd,
+          saga.clauseIfEndChanges,
           `it had ended as ${saga.outcome.state}, and runs again`,
-          changedEndReason(saga),
+          diagnoseChangedEnd(saga),
         );
       this.giveUp(saga, true);
     } else if (!trial.hasVirtualClock && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.timeoutFactor) {
       const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];
-      const hasAsked = polls >= this.polls || (polls > 0 && idleMs > LATEST_MS * trial.timeoutFactor);
-      if (ledger.isBlocked && hasAsked) this.giveUp(saga, false);
+      const hasAsked = polls >= this.polls || (polls > 0 && idleMs > MAX_LATE_REQUEST_MS * trial.timeoutFactor);
+      if (ledger.waitsInVain && hasAsked) this.giveUp(saga, false);
       else if (polls > 10 * this.polls && idleMs > this.quietMs) this.giveUp(saga, true);
     }
   }
 
   /** `hasStopped` means that the orchestrator will do nothing more about the saga, so the liveness monitor may decide. */
   private giveUp(saga: Saga, hasStopped: boolean): void {
-    saga.isGivenUp = true;
+    saga.isAbandoned = true;
     this.leave(saga);
-    if (hasStopped) saga.witness.over(true);
+    if (hasStopped) saga.witness.endTrace(true);
   }
 
   /** Says whether a saga is past its deadline. In real time the orchestrator first gets the time to resume its sagas, and to respond. */
@@ -259,8 +260,10 @@ export class Waiting {
 
   /** In real time, sleeps until something happens or is due. */
   private async sleepUntilDue(): Promise<void> {
-    const idle = [...this.awaited].filter(([{ isCutOff }, { asking }]) => asking === undefined && !isCutOff);
-    const due = Math.min(this.trial.killFrom ?? Number.POSITIVE_INFINITY, ...idle.map(([, { askFrom }]) => askFrom));
+    const idle = [...this.awaited].filter(
+      ([{ isInterruptedByKill: isCutOff }, { asking }]) => asking === undefined && !isCutOff,
+    );
+    const due = Math.min(this.trial.killDueAt ?? Number.POSITIVE_INFINITY, ...idle.map(([, { askFrom }]) => askFrom));
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, Math.max(1, Math.min(due - preciseTime(), ASK_AT_LATEST_MS / 4)));
       this.wake = () => {

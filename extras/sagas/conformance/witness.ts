@@ -16,7 +16,7 @@ type Outcome = 'ok' | 'failed' | IndefiniteOutcome;
 const PARTIES: Readonly<Partial<Record<Role, string>>> = { coordinator: 'orchestrator', operator: 'owner' };
 
 /** The texts of events that no monitor reads, but that a report must show. They are recorded with the type `fault`, and `reasons/` looks for them. */
-export const NOTES = {
+export const TRACE_NOTES = {
   expires: 'expires',
   unreadable: 'is asked for its state, and does not say it',
   reversed: 'is read: reversed',
@@ -25,7 +25,7 @@ export const NOTES = {
   started: 'is told again to start the saga',
 } as const;
 
-export class SagaWitness {
+export class SagaTraceWriter {
   /** The trace of this saga alone. */
   readonly lines: Observation[] = [];
   readonly saga: string;
@@ -56,7 +56,7 @@ export class SagaWitness {
     }));
     this.record('coordinator', undefined, {
       type: 'saga.started',
-      steps: effective.map(({ name, builtOn, step: { provider } }) => ({
+      steps: effective.map(({ name, dependencies: builtOn, step: { provider } }) => ({
         step: name,
         after: builtOn.filter(hasEffect),
         provider: provider.name,
@@ -92,7 +92,12 @@ export class SagaWitness {
     this.record('child', step, { type: 'inverse.answered', outcome: 'failed', bounced: true });
   }
 
-  answered(stepLedger: StepLedger, type: 'step.answered' | 'inverse.answered', outcome: Outcome, httpStatus: number): void {
+  answered(
+    stepLedger: StepLedger,
+    type: 'step.answered' | 'inverse.answered',
+    outcome: Outcome,
+    httpStatus: number,
+  ): void {
     const body =
       type === 'step.answered' ? { type, outcome, httpStatus } : { type, outcome, httpStatus, bounced: false };
     this.recordOrNote('child', stepLedger, body, `answers ${httpStatus}`);
@@ -134,17 +139,17 @@ export class SagaWitness {
       this.record('coordinator', undefined, { type: 'saga.escalated' });
       return;
     }
-    if (!steps.some(({ isUnread }) => isUnread))
+    if (!steps.some(({ hasUnreadChange: isUnread }) => isUnread))
       this.record('coordinator', undefined, { type: 'saga.reconciled', holds: standing.length === 0 });
     this.record('coordinator', undefined, { type: 'saga.closed', state });
   }
 
   retried(step: string): void {
-    this.record('operator', step, { type: 'fault', fault: NOTES.retry });
+    this.record('operator', step, { type: 'fault', fault: TRACE_NOTES.retry });
   }
 
   startedAgain(): void {
-    this.record('coordinator', undefined, { type: 'fault', fault: NOTES.started });
+    this.record('coordinator', undefined, { type: 'fault', fault: TRACE_NOTES.started });
   }
 
   accepted(step: string): void {
@@ -152,7 +157,7 @@ export class SagaWitness {
   }
 
   /** Ends the saga's trace. `quiet` means that the orchestrator has stopped or has reported an end, so that liveness can be decided. */
-  over(quiet: boolean): void {
+  endTrace(quiet: boolean): void {
     if (this.isOver) return;
     this.isOver = true;
     this.record('engine', undefined, { type: 'saga.ended', quiet });

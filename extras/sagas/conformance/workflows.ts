@@ -49,31 +49,31 @@ export function workflow(name: string, steps: readonly ContractStep[]): Workflow
 }
 
 /** A chain, in which each step builds on those before it. */
-export const ORDER = workflow('order-payment-shipment', [
+export const ORDER_WORKFLOW = workflow('order-payment-shipment', [
   step('order', 'orders', [], 'cancel'),
   step('payment', 'payments', ['order'], 'refund'),
   step('shipment', 'carrier', ['order', 'payment'], 'recall'),
 ]);
 
 /** Two independent steps, and one that builds on both. */
-export const TRIP = workflow('trip', [
+export const TRIP_WORKFLOW = workflow('trip', [
   step('flight', 'airline', [], 'cancel'),
   step('hotel', 'hotels', [], 'cancel'),
   step('insurance', 'insurer', ['flight', 'hotel'], 'revoke'),
 ]);
 
 /** A letter that cannot be called back, and a step after it. */
-export const NOTICE = workflow('notice', [
+export const NOTICE_WORKFLOW = workflow('notice', [
   step('account', 'accounts', [], 'close'),
   step('letter', 'post', ['account'], null),
   step('card', 'cards', ['letter'], 'block'),
 ]);
 
-export const SUITE_WORKFLOWS = [ORDER, TRIP, NOTICE];
+export const SUITE_WORKFLOWS = [ORDER_WORKFLOW, TRIP_WORKFLOW, NOTICE_WORKFLOW];
 const NAMES = SUITE_WORKFLOWS.map((each) => each.workflow);
 
 /** Returns the name by which a target declares that it runs a workflow of the suite. */
-export const declaredAs = (name: string): string => (name === ORDER.workflow ? name : `finality/${name}`);
+export const declaredAs = (name: string): string => (name === ORDER_WORKFLOW.workflow ? name : `finality/${name}`);
 
 /**
  * Returns the suite's workflows that a target runs, by its capability `workflows`. A short name such as `trip` may be the target's own workflow, so
@@ -81,7 +81,7 @@ export const declaredAs = (name: string): string => (name === ORDER.workflow ? n
  */
 export function suiteWorkflowsIn(declared: readonly string[] | undefined): readonly string[] {
   if (declared === undefined) return NAMES;
-  const isForTheSuite = declared.includes(ORDER.workflow);
+  const isForTheSuite = declared.includes(ORDER_WORKFLOW.workflow);
   return NAMES.filter((name) => declared.includes(`finality/${name}`) || (isForTheSuite && declared.includes(name)));
 }
 
@@ -97,17 +97,17 @@ export function workflowLimitations(declared: readonly string[] | undefined, jud
 }
 
 /** Returns a copy in which fields of the named steps, and of the whole document, are replaced. */
-export const changed = (document: Workflow, changes: Changes, whole: Partial<Workflow> = {}): Workflow => ({
+export const withOverrides = (document: Workflow, changes: Changes, whole: Partial<Workflow> = {}): Workflow => ({
   ...document,
   ...whole,
   steps: document.steps.map((each) => ({ ...each, ...changes[each.step] })),
 });
 
 /** The name of every workflow whose shape is not fixed; only a target that interprets documents runs it. */
-export const ANY_SHAPE = 'finality/any';
+export const ARBITRARY_WORKFLOW_NAME = 'finality/any';
 
 /** Multiplies a document's times, for an orchestrator that needs more real time. Times of an hour and more are never waited for, and stay. */
-export function slowed(document: Workflow, slower: number): Workflow {
+export function withScaledTimes(document: Workflow, slower: number): Workflow {
   if (slower === 1) return document;
   const times = (name: string, value: unknown) =>
     name.endsWith('_ms') && typeof value === 'number' && value < 3_600_000 ? value * slower : value;
@@ -115,7 +115,7 @@ export function slowed(document: Workflow, slower: number): Workflow {
 }
 
 /** The order is a hold, which may expire. */
-export const HELD_ORDER = changed(ORDER, { order: { class: 'tentative' } });
+export const TENTATIVE_ORDER_WORKFLOW = withOverrides(ORDER_WORKFLOW, { order: { class: 'tentative' } });
 
 const stepOf = (document: Workflow, name: string): ContractStep => {
   const found = document.steps.find((each) => each.step === name);
@@ -124,9 +124,12 @@ const stepOf = (document: Workflow, name: string): ContractStep => {
 };
 
 /** Returns a copy in which the service of one step has other traits. */
-export const service = (document: Workflow, name: string, traits: Partial<ContractStep['provider']>): Workflow =>
-  changed(document, { [name]: { provider: { ...stepOf(document, name).provider, ...traits } } });
+export const withServiceTraits = (
+  document: Workflow,
+  name: string,
+  traits: Partial<ContractStep['provider']>,
+): Workflow => withOverrides(document, { [name]: { provider: { ...stepOf(document, name).provider, ...traits } } });
 
 /** Returns a copy in which one step can be undone only for this long. */
-export const undoneWithin = (document: Workflow, name: string, ms: number): Workflow =>
-  changed(document, { [name]: { compensation: { ...stepOf(document, name).compensation, deadline_ms: ms } } });
+export const withUndoDeadline = (document: Workflow, name: string, ms: number): Workflow =>
+  withOverrides(document, { [name]: { compensation: { ...stepOf(document, name).compensation, deadline_ms: ms } } });

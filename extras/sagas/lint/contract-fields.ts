@@ -3,13 +3,13 @@
  * the lint's message.
  */
 import type { WorkflowStep } from '../../../model/saga/workflow-document.ts';
-import type { Cited } from '../../../properties/lint/finding.ts';
+import type { ClauseOrAmbiguityId } from '../../../properties/lint/finding.ts';
 
 type Contract = NonNullable<WorkflowStep['compensation']>;
 
 export const CONTRACT_FIELDS: readonly {
   readonly field: keyof Contract & keyof WorkflowStep['forward'];
-  readonly clauses: readonly Cited[];
+  readonly clauses: readonly ClauseOrAmbiguityId[];
   readonly forward: string;
   readonly inverse: string;
 }[] = [

@@ -1,4 +1,4 @@
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { ancestorsOf, perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
 /** Requires `after` to name existing steps, and to have no cycle, since compensations are ordered by what builds on what. */
@@ -13,7 +13,7 @@ export const dependencyGraph: WorkflowRule = {
       if (unknown !== undefined)
         return {
           pointer: stepPointer(index, 'after'),
-          message: `"${step}" builds on "${unknown}", which is no step of the workflow; ${nearestText(unknown, names)}.`,
+          message: `"${step}" builds on "${unknown}", which is no step of the workflow; ${nearestNameAdvice(unknown, names)}.`,
           remedy: `Use one of ${names.filter((name) => name !== step).join(', ')}.`,
         };
       if (!ancestorsOf(workflow, step).has(step)) return undefined;

@@ -1,5 +1,5 @@
 import { pointerOf } from '../../../model/input.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { WorkflowRule } from './rule.ts';
 
 /** Requires at least one business invariant, and that each names only existing steps. */
@@ -23,7 +23,7 @@ export const invariantsStated: WorkflowRule = {
           .filter((name) => !names.includes(name))
           .map((name) => ({
             pointer: pointerOf(['invariants', index, 'never', side]),
-            message: `The invariant is about "${name}", which is no step of the workflow; ${nearestText(name, names)}.`,
+            message: `The invariant is about "${name}", which is no step of the workflow; ${nearestNameAdvice(name, names)}.`,
             remedy: `Use one of ${names.join(', ')}.`,
           })),
       ),

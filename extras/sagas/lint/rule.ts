@@ -1,12 +1,12 @@
 /** The shape of a lint rule about a workflow document. A rule reads only the document. */
 import { pointerOf } from '../../../model/input.ts';
 import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
-import type { Cited, LintFinding, LintMistake } from '../../../properties/lint/finding.ts';
+import type { ClauseOrAmbiguityId, LintFinding, LintMistake } from '../../../properties/lint/finding.ts';
 
 export interface WorkflowRule {
   readonly id: string;
   readonly level: LintFinding['level'];
-  readonly clauses: readonly Cited[];
+  readonly clauses: readonly ClauseOrAmbiguityId[];
   readonly check: (workflow: WorkflowDocument) => readonly LintMistake[];
 }
 

@@ -1,4 +1,4 @@
-import { CLASSES } from '../../../model/saga/step-classes.ts';
+import { STEP_CLASS_REQUIREMENTS } from '../../../model/saga/step-classes.ts';
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
 /** Requires a step's `record` to have the fields that its class demands. */
@@ -9,13 +9,13 @@ export const stepRecord: WorkflowRule = {
   check: (workflow) =>
     perStep(workflow, ({ step, class: of, record }, index) => {
       if (of === undefined) return undefined;
-      const missing = CLASSES[of].record.filter((field) => record[field] === undefined);
+      const missing = STEP_CLASS_REQUIREMENTS[of].record.filter((field) => record[field] === undefined);
       if (missing.length === 0) return undefined;
       return {
         pointer: stepPointer(index, 'record'),
         message: `The record of "${step}" (${of}) lacks ${missing.join(' and ')}.`,
         remedy: `Say in "record" where ${missing.length === 1 ? 'it comes' : 'they come'} from.`,
-        clauses: [CLASSES[of].clause],
+        clauses: [STEP_CLASS_REQUIREMENTS[of].clause],
       };
     }),
 };

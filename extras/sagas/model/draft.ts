@@ -33,6 +33,6 @@ export const SAGA_FAMILY: Family<SagaDraft, SagaPlan> = {
     },
     owner: { tells: 'journal', hasTimers: false, observable: BY_OWNER, outsideEvents: OWNER_DECISIONS },
   },
-  given: ({ rules }, plan, machine) => builtForSaga(rules, plan, machine as SagaMachineKind),
-  needs: needsOfPlan,
+  uneditedMachineOf: ({ rules }, plan, machine) => builtForSaga(rules, plan, machine as SagaMachineKind),
+  cacheKeysOf: needsOfPlan,
 };

@@ -3,7 +3,7 @@
  * provider.
  */
 import { editedTablesOf, type FamilyDraft } from '../../../model/family/family.ts';
-import type { RoleSource } from '../../../model/machine/closed-machine.ts';
+import type { ChartOrTable } from '../../../model/machine/complete-table.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import type { SagaRules } from '../../../model/saga/rules.ts';
 import { orchestratorMachine } from './orchestrator.ts';
@@ -42,6 +42,6 @@ export function sagaMachineOf(
   draft: Pick<FamilyDraft, 'written'> & { readonly rules: SagaRules },
   plan: SagaPlan,
   kind: SagaMachineKind,
-): RoleSource {
+): ChartOrTable {
   return editedTablesOf(draft, needsOfPlan(plan)).machines[kind] ?? builtForSaga(draft.rules, plan, kind);
 }

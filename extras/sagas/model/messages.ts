@@ -1,7 +1,7 @@
 /** The messages between the orchestrator and the provider of a step. The network may lose, repeat and reorder them. */
 import { send as sendMessage } from '../../../model/machine/setup.ts';
 import type { CompositeMessage } from '../../../model/outputs.ts';
-import { CLOSURES, type Closure, type IndefiniteOutcome } from '../../../model/saga/observations.ts';
+import { type IndefiniteOutcome, REVERSAL_PROOFS, type ReversalProof } from '../../../model/saga/observations.ts';
 
 /** The idempotency keys of a step. `forward again` is the new key that a wrong orchestrator makes for a repeated call. */
 export const SAGA_KEYS = ['forward', 'forward again', 'inverse'] as const;
@@ -15,14 +15,14 @@ export const STEP_STATUSES = ['committed', 'in part', 'absent', 'unclear', 'reve
 export type StepStatus = (typeof STEP_STATUSES)[number];
 
 /** The proofs that a reversal still lacks (AMB-X02): that a composite is `contained`, or that a remote task is `discharged`. Each is called a *closure*. */
-export const LACKS = ['nothing', 'contained', 'discharged', 'both'] as const;
-export type Lack = (typeof LACKS)[number];
+export const MISSING_PROOF_SETS = ['nothing', 'contained', 'discharged', 'both'] as const;
+export type MissingProofs = (typeof MISSING_PROOF_SETS)[number];
 
-export const lackOf = (closures: readonly Closure[]): Lack =>
-  closures.length === CLOSURES.length ? 'both' : (closures[0] ?? 'nothing');
-export const lacks = (lack: Lack, closure: Closure): boolean => lack === closure || lack === 'both';
-export const without = (lack: Lack, closure: Closure): Lack =>
-  lackOf(CLOSURES.filter((each) => each !== closure && lacks(lack, each)));
+export const missingProofsFor = (closures: readonly ReversalProof[]): MissingProofs =>
+  closures.length === REVERSAL_PROOFS.length ? 'both' : (closures[0] ?? 'nothing');
+export const lacks = (lack: MissingProofs, closure: ReversalProof): boolean => lack === closure || lack === 'both';
+export const without = (lack: MissingProofs, closure: ReversalProof): MissingProofs =>
+  missingProofsFor(REVERSAL_PROOFS.filter((each) => each !== closure && lacks(lack, each)));
 
 export type SagaMessage =
   | { readonly type: 'CALL'; readonly key: SagaKey }
@@ -38,7 +38,7 @@ export type SagaMessage =
       readonly outcome: 'ok' | 'failed' | 'completed' | 'in part' | IndefiniteOutcome | 'stored error';
     }
   | { readonly type: 'INVERSE'; readonly outcome: 'ok' | 'failed' | 'error' | 'throttled' }
-  | { readonly type: 'STATE'; readonly is: StepStatus; readonly lacks: Lack }
+  | { readonly type: 'STATE'; readonly is: StepStatus; readonly lacks: MissingProofs }
   /** The provider reports by itself that a closure is proved. */
   | { readonly type: 'PROVED' };
 

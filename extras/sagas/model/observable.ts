@@ -2,13 +2,20 @@
  * Limits which observations each machine of a saga may emit, so that an edited machine cannot satisfy a monitor by just claiming something. A machine
  * may emit its own `acts` at any time. It may emit one of its `facts` only if the event that it handles justifies that.
  */
-import { type Cause, injected, type Observable } from '../../../model/machine/attested.ts';
+import {
+  type AllowedObservations,
+  type CauseOfStep,
+  causedByInjectedEvent,
+} from '../../../model/machine/allowed-observations.ts';
 
 export const OWNER_DECISIONS = ['ACCEPT', 'TRY_AGAIN'] as const;
 
-export const BY_OWNER: Observable = {
+export const BY_OWNER: AllowedObservations = {
   acts: ['inverse.permitted'],
-  facts: { 'manual.action': injected(...OWNER_DECISIONS), 'residual.accepted': injected('ACCEPT') },
+  facts: {
+    'manual.action': causedByInjectedEvent(...OWNER_DECISIONS),
+    'residual.accepted': causedByInjectedEvent('ACCEPT'),
+  },
 };
 
 /** Maps a value in a provider's message to the trace's word for it, where the two differ. */
@@ -22,13 +29,13 @@ const IN_TRACES: Readonly<Record<string, string>> = {
 };
 
 /** Says whether the event is a message of this type with this value. A message that a draft has added may stand for any. */
-function brings({ event, isAddedMessage }: Cause, type: string, field: string, value: string): boolean {
+function brings({ event, isAddedMessage }: CauseOfStep, type: string, field: string, value: string): boolean {
   const sent = String(event[field]);
   return isAddedMessage || (event.type === type && (sent === value || IN_TRACES[sent] === value));
 }
 
 /** The orchestrator and the journals of its steps are one party. */
-export const BY_ORCHESTRATOR: Observable = {
+export const BY_ORCHESTRATOR: AllowedObservations = {
   acts: [
     'journal.appended',
     'step.called',
@@ -41,8 +48,8 @@ export const BY_ORCHESTRATOR: Observable = {
   ],
   facts: {
     ...BY_OWNER.facts,
-    restarted: injected('RESTART'),
-    'key.forgotten': injected('EXPIRE'),
+    restarted: causedByInjectedEvent('RESTART'),
+    'key.forgotten': causedByInjectedEvent('EXPIRE'),
     'step.answered': (cause, { outcome }) => brings(cause, 'ANSWER', 'outcome', outcome),
     'step.resolved': (cause, { status }) => status === 'unknown' || brings(cause, 'STATE', 'is', status),
     'inverse.answered': (cause, { outcome, bounced }) =>
@@ -50,7 +57,7 @@ export const BY_ORCHESTRATOR: Observable = {
   },
 };
 
-export const BY_PROVIDER: Observable = {
+export const BY_PROVIDER: AllowedObservations = {
   acts: ['inverse.committed', 'target.changed', 'key.forgotten'],
   facts: { 'inverse.proved': ({ event }, { closure }) => event.type === 'PROVES' && event.closure === closure },
 };

@@ -3,7 +3,7 @@
  * no effect; a step that builds on a read builds on whatever that read builds on.
  */
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { CLOSURES, type Closure } from '../../../model/saga/observations.ts';
+import { REVERSAL_PROOFS, type ReversalProof } from '../../../model/saga/observations.ts';
 import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
 
 export interface PlannedStep {
@@ -22,7 +22,7 @@ export interface PlannedStep {
   /** A remote agent carries the step out, and reports the end of its task, which proves no effect (SAGA-46). */
   readonly isRemoteTask: boolean;
   /** The proofs from others that a reversal needs, beside a read of the provider (AMB-X02). */
-  readonly closures: readonly Closure[];
+  readonly closures: readonly ReversalProof[];
 }
 
 export interface SagaPlan {
@@ -37,8 +37,8 @@ export interface SagaPlan {
 }
 
 /** Returns the proofs that a step's reversal needs: a composite must be `contained` by compensations, and a remote task `discharged` by its agent. */
-export const closuresOf = ({ provider }: Pick<WorkflowStep, 'provider'>): readonly Closure[] =>
-  CLOSURES.filter((each) => (each === 'contained' ? provider.composite : provider.agent) !== undefined);
+export const requiredProofsOf = ({ provider }: Pick<WorkflowStep, 'provider'>): readonly ReversalProof[] =>
+  REVERSAL_PROOFS.filter((each) => (each === 'contained' ? provider.composite : provider.agent) !== undefined);
 
 /** The model checker keeps the conditions on all steps in the bits of one number, which limits the steps. */
 export const MOST_STEPS = 8;
@@ -86,7 +86,7 @@ export function sagaPlanOf(document: WorkflowDocument, { holdsExpire = false }: 
       ...(holdsExpire && isTentative(each) && { holdExpires: true as const }),
       notFound: each.provider.status ?? 'none',
       isRemoteTask: each.provider.agent !== undefined,
-      closures: closuresOf(each),
+      closures: requiredProofsOf(each),
     })),
     separatesDuties: document.separation_of_duties ?? false,
     invariants: document.invariants

@@ -5,11 +5,20 @@
  */
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
-import { CLOSURES, type Closure } from '../../../model/saga/observations.ts';
+import { REVERSAL_PROOFS, type ReversalProof } from '../../../model/saga/observations.ts';
 import type { SagaRules } from '../../../model/saga/rules.ts';
-import { LACKS, type Lack, lacks, SAGA_KEYS, type SagaKey, type StepStatus, send, without } from './messages.ts';
+import {
+  lacks,
+  MISSING_PROOF_SETS,
+  type MissingProofs,
+  SAGA_KEYS,
+  type SagaKey,
+  type StepStatus,
+  send,
+  without,
+} from './messages.ts';
 
-export const CALL_FATES = [
+export const CALL_OUTCOMES = [
   'lands',
   'is refused',
   'ends a task',
@@ -18,24 +27,29 @@ export const CALL_FATES = [
 ] as const;
 /** A composite splits, and its coordinator compensates the part that has posted without being asked (CEF-CMP-05). */
 export const SELF_COMPENSATION = 'lands in part and compensates';
-export const INVERSE_FATES = ['lands', 'lands later', 'is refused'] as const;
+export const INVERSE_OUTCOMES = ['lands', 'lands later', 'is refused'] as const;
 /** The further fates of a call at a provider that has faults. An error is 500, 502 or 504. */
-export const FAULTY_CALL_FATES = [
+export const FAULTY_CALL_OUTCOMES = [
   'fails after the effect',
   'lands slowly',
   'stores an error before the effect',
   'stores an error after the effect',
 ] as const;
-export const FAULTY_INVERSE_FATE = 'fails after the effect';
+export const FAULTY_INVERSE_OUTCOME = 'fails after the effect';
 /** The responses to a request that has changed nothing. */
 export const REJECTIONS = ['error', 'throttled'] as const;
 
-const ALL_CALL_FATES = [...CALL_FATES, ...FAULTY_CALL_FATES] as const;
-const ALL_INVERSE_FATES = [...INVERSE_FATES, FAULTY_INVERSE_FATE] as const;
+const ALL_CALL_FATES = [...CALL_OUTCOMES, ...FAULTY_CALL_OUTCOMES] as const;
+const ALL_INVERSE_FATES = [...INVERSE_OUTCOMES, FAULTY_INVERSE_OUTCOME] as const;
 
 export type ProviderEvent =
   | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: (typeof ALL_CALL_FATES)[number] }
-  | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: typeof SELF_COMPENSATION; readonly lacks: Lack }
+  | {
+      readonly type: 'CALL';
+      readonly key: SagaKey;
+      readonly fate: typeof SELF_COMPENSATION;
+      readonly lacks: MissingProofs;
+    }
   | { readonly type: 'CALL_REJECTED' | 'REVERSE_REJECTED'; readonly outcome: (typeof REJECTIONS)[number] }
   | {
       readonly type: 'REVERSE';
@@ -43,15 +57,15 @@ export type ProviderEvent =
       readonly isConditional: boolean;
       readonly fate: (typeof ALL_INVERSE_FATES)[number];
       /** The proofs that this reversal will need. */
-      readonly lacks: Lack;
+      readonly lacks: MissingProofs;
     }
   /** With `isFinal`, a provider that has not seen the call refuses it from now on. */
   | { readonly type: 'STATUS'; readonly isFinal: boolean }
   | { readonly type: 'HOLD_STATUS' }
   /** The hold of a tentative step ends by itself, which counts as a reversal. */
-  | { readonly type: 'HOLD_EXPIRES'; readonly lacks: Lack }
+  | { readonly type: 'HOLD_EXPIRES'; readonly lacks: MissingProofs }
   /** A coordinator has the receipts of all compensation acts, or another organization acknowledges the compensation. */
-  | { readonly type: 'PROVES'; readonly closure: Closure }
+  | { readonly type: 'PROVES'; readonly closure: ReversalProof }
   | {
       readonly type: /** An inverse that was only accepted takes effect. */
         | 'REVERSAL.lands'
@@ -66,11 +80,11 @@ const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
   ...SAGA_KEYS.flatMap((key) =>
     ALL_INVERSE_FATES.flatMap((fate) =>
       [true, false].flatMap((isConditional) =>
-        LACKS.map((each): ProviderEvent => ({ type: 'REVERSE', key, isConditional, fate, lacks: each })),
+        MISSING_PROOF_SETS.map((each): ProviderEvent => ({ type: 'REVERSE', key, isConditional, fate, lacks: each })),
       ),
     ),
   ),
-  ...CLOSURES.map((closure): ProviderEvent => ({ type: 'PROVES', closure })),
+  ...REVERSAL_PROOFS.map((closure): ProviderEvent => ({ type: 'PROVES', closure })),
   { type: 'STATUS', isFinal: true },
   { type: 'STATUS', isFinal: false },
   { type: 'REVERSAL.lands' },
@@ -80,19 +94,19 @@ const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
     REJECTIONS.map((outcome): ProviderEvent => ({ type, outcome })),
   ),
   ...SAGA_KEYS.flatMap((key) =>
-    LACKS.filter((each) => lacks(each, 'contained')).map(
+    MISSING_PROOF_SETS.filter((each) => lacks(each, 'contained')).map(
       (each): ProviderEvent => ({ type: 'CALL', key, fate: SELF_COMPENSATION, lacks: each }),
     ),
   ),
   { type: 'HOLD_STATUS' },
-  ...LACKS.map((each): ProviderEvent => ({ type: 'HOLD_EXPIRES', lacks: each })),
+  ...MISSING_PROOF_SETS.map((each): ProviderEvent => ({ type: 'HOLD_EXPIRES', lacks: each })),
 ];
 
 interface Memory {
   /** The response to the first call, which a repeated call gets again. */
   readonly answer: 'ok' | 'completed' | 'in part' | 'stored error';
   /** The proofs that the reversal still needs. */
-  readonly lacks: Lack;
+  readonly lacks: MissingProofs;
 }
 
 interface GuardArguments {

@@ -4,7 +4,7 @@
  */
 
 import { INDEFINITE_OUTCOMES } from '../../../model/saga/observations.ts';
-import { LACKS, type SagaMessage, STEP_STATUSES } from './messages.ts';
+import { MISSING_PROOF_SETS, type SagaMessage, STEP_STATUSES } from './messages.ts';
 
 /** The plan's orders to one step, by its name, and the orders to all steps. `LEAVE` gives up a step that has no inverse. */
 export type StepOrder = `${'CALL' | 'REVERSE' | 'LEAVE' | 'QUERY_HOLD'}.${string}` | 'RESTART' | 'ACCEPT' | 'TRY_AGAIN';
@@ -48,8 +48,8 @@ export const alphabetFor = (steps: readonly string[]): readonly StepEvent[] => [
     (outcome): StepEvent => ({ type: 'ANSWER', outcome }),
   ),
   ...(['ok', 'failed', 'error', 'throttled'] as const).map((outcome): StepEvent => ({ type: 'INVERSE', outcome })),
-  ...STEP_STATUSES.flatMap((is) => LACKS.map((each): StepEvent => ({ type: 'STATE', is, lacks: each }))),
-  ...LACKS.map((each): StepEvent => ({ type: 'STATE', is: 'reversed', lacks: each, bouncesLater: true })),
+  ...STEP_STATUSES.flatMap((is) => MISSING_PROOF_SETS.map((each): StepEvent => ({ type: 'STATE', is, lacks: each }))),
+  ...MISSING_PROOF_SETS.map((each): StepEvent => ({ type: 'STATE', is: 'reversed', lacks: each, bouncesLater: true })),
   { type: 'PROVED' },
   ...(
     ['GO', 'NO_ANSWER', 'ASK', 'REPEAT', 'BREAKER', 'MIGRATE', 'RELEASE', 'EXPIRE', 'BOUNCE', 'GIVE_UP'] as const

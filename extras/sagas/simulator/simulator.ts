@@ -21,7 +21,7 @@ import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
 import type { RunOutcome, Simulation } from '../../../sims/system.ts';
 import { MESSAGE_FAULTS, type TimedFaults, type TimedScenario } from './scenario.ts';
-import type { SagaInternalEvent, SagaPart, SagaParty, SagaTables, Timed } from './timed.ts';
+import type { SagaInternalEvent, SagaPart, SagaParty, SagaTables, SimulatorInput } from './timed.ts';
 
 /** How long a message takes, and how soon something happens by itself by default, in ms. */
 const LATENCY = 10;
@@ -45,7 +45,7 @@ export class TimedSimulator implements Simulation {
   recorder: Recorder | undefined;
   narrator: Pick<Recorder, 'stimulus'> | undefined;
 
-  private readonly timed: Timed;
+  private readonly timed: SimulatorInput;
   private readonly scenario: TimedScenario;
   private readonly listener: OnlineMonitors;
   private readonly queue = new EventQueue();
@@ -74,14 +74,14 @@ export class TimedSimulator implements Simulation {
   private cause = -1;
   private taken = 0;
 
-  constructor(timed: Timed, scenario: TimedScenario) {
+  constructor(timed: SimulatorInput, scenario: TimedScenario) {
     const { assembly, names } = timed;
     const { children, kinds = [] } = assembly;
     this.timed = timed;
     this.scenario = scenario;
-    this.listener = new OnlineMonitors(timed.judge, timed.letters, 1, children);
+    this.listener = new OnlineMonitors(timed.jointMonitor, timed.observationIds, 1, children);
     this.violatedAt = this.listener.violatedAt;
-    this.counters = new Counters(timed.judge.monitors.length);
+    this.counters = new Counters(timed.jointMonitor.monitors.length);
     this.tables = timed.tables;
     this.kinds = kinds;
     this.parties = [
@@ -256,7 +256,7 @@ export class TimedSimulator implements Simulation {
   /** Draws the event as which a message arrives. The first is the usual one, and the scenario's `fate` is the weight of any other. */
   private fateAmong<Event extends object>(all: readonly Event[], choicePoint: number): Event | undefined {
     if (all.length < 2 || !this.drawsFault(choicePoint, 'fate')) return all[0];
-    const apart = all.filter(this.timed.isDrawnApart);
+    const apart = all.filter(this.timed.hasOwnChoicePoint);
     const others = all.slice(1).filter((each) => !apart.includes(each));
     const place = apart.length === 0 ? 0 : this.choices.pick(this.choicePoints.length - 1, all.length - 1);
     return apart[place - others.length] ?? others[this.choices.pick(choicePoint, others.length)];

@@ -6,11 +6,11 @@ import type { Observer } from '../../../sims/model-checker/observer.ts';
 import type { ObservationIds } from '../../../sims/run/observations/observation-ids.ts';
 
 /** An assembly with everything that only a run in time needs. */
-export interface Timed {
+export interface SimulatorInput {
   readonly assembly: Assembly & { readonly observer: Observer };
   readonly tables: SagaTables;
-  readonly judge: JointMonitor;
-  readonly letters: ObservationIds;
+  readonly jointMonitor: JointMonitor;
+  readonly observationIds: ObservationIds;
   /** The id of the observation that ends a run in which nothing more happens. */
   readonly end: number;
   readonly names: { readonly head: string; readonly children: readonly string[]; readonly operator: string };
@@ -21,7 +21,7 @@ export interface Timed {
   /** The budgets whose faults count as injected even if the party ignores them. */
   readonly ignorable: readonly string[];
   /** Selects the outcomes of a message that are drawn at a separate choice point, since saved choices rely on the number of the others. */
-  readonly isDrawnApart: (event: object) => boolean;
+  readonly hasOwnChoicePoint: (event: object) => boolean;
 }
 
 export type SagaPart = 'head' | 'leg' | 'child' | 'operator';

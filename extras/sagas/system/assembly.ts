@@ -7,21 +7,26 @@
  */
 
 import { editedTablesOf } from '../../../model/family/family.ts';
-import type { CompositeMessage, Group } from '../../../model/outputs.ts';
-import { type Assembly, type Count, type Fact, withoutLog } from '../../../sims/model-checker/assembly.ts';
+import type { ChildGroup, CompositeMessage } from '../../../model/outputs.ts';
+import {
+  type Assembly,
+  assemblyFieldsWithoutLog,
+  type Fact,
+  type TaggedChildCount,
+} from '../../../sims/model-checker/assembly.ts';
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
 import type { Observer } from '../../../sims/model-checker/observer.ts';
 import { Facts } from '../../../sims/model-checker/state/facts.ts';
 import type { SagaDraft } from '../model/draft.ts';
 import { needsOfPlan, sagaMachineOf } from '../model/machines.ts';
-import { lackOf, type SagaMessage } from '../model/messages.ts';
+import { missingProofsFor, type SagaMessage } from '../model/messages.ts';
 import type { PlanEvent } from '../model/orchestrator.ts';
 import { expiringHoldsOf, type PlannedStep, type SagaPlan } from '../model/plan.ts';
 import {
-  CALL_FATES,
-  FAULTY_CALL_FATES,
-  FAULTY_INVERSE_FATE,
-  INVERSE_FATES,
+  CALL_OUTCOMES,
+  FAULTY_CALL_OUTCOMES,
+  FAULTY_INVERSE_OUTCOME,
+  INVERSE_OUTCOMES,
   type ProviderEvent,
   REJECTIONS,
   SELF_COMPENSATION,
@@ -29,7 +34,7 @@ import {
 import type { StepEvent } from '../model/step-events.ts';
 import type { SagaBounds } from './bounds.ts';
 import type { CompiledSaga } from './compiled-saga.ts';
-import { group, spontaneousIn, UNFINISHED } from './internal-events.ts';
+import { group, internalEventsIn, UNFINISHED } from './internal-events.ts';
 
 export function sagaAssembly(
   draft: SagaDraft,
@@ -46,13 +51,13 @@ export function sagaAssembly(
     ),
   );
   const all = plan.steps.map(group);
-  const planned = (kind: { readonly group: Group }): PlannedStep | undefined =>
+  const planned = (kind: { readonly group: ChildGroup }): PlannedStep | undefined =>
     plan.steps.find((each) => group(each) === kind.group);
   const { facts, triggers } = factsOf(plan);
   const hasExpiringHolds = expiringHoldsOf(plan).length > 0;
   return {
     children: plan.steps.length,
-    ...withoutLog(),
+    ...assemblyFieldsWithoutLog(),
     kinds: plan.steps.map((each) => ({ group: group(each), verification: 'ok' })),
     head: sagaMachineOf(draft, plan, 'orchestrator'),
     leg: sagaMachineOf(draft, plan, 'journal'),
@@ -63,9 +68,9 @@ export function sagaAssembly(
     facts,
     triggers,
     budgets: { ...bounds, ...(hasExpiringHolds && { lapses: bounds.lapses ?? 0 }) },
-    spontaneous: spontaneousIn(plan),
+    spontaneous: internalEventsIn(plan),
     recipientsOf: (order) => {
-      const step = order.slice(order.indexOf('.') + 1) as Group;
+      const step = order.slice(order.indexOf('.') + 1) as ChildGroup;
       return order.includes('.') ? [step] : all;
     },
     messageKey: (message) => JSON.stringify(message),
@@ -78,8 +83,8 @@ export function sagaAssembly(
     partyNames: { leg: 'orchestrator' },
     observer: {
       ...monitorObserver(compiled, {
-        prologue: compiled.begun(),
-        end: compiled.ended(),
+        prologue: compiled.startObservationId(),
+        end: compiled.endObservationId(),
         roleOf: (speaker) =>
           speaker === 'child' || speaker === 'engine' || speaker === 'operator' ? speaker : 'coordinator',
         fired: (_side, timer) => fired[timer] as number,
@@ -90,7 +95,12 @@ export function sagaAssembly(
 }
 
 /** Holds if between `from` and `to` of the steps in `over` have one of the tags. By default all of them must. */
-const count = (tags: readonly string[], over: readonly Group[], from = over.length, to = over.length): Count => ({
+const count = (
+  tags: readonly string[],
+  over: readonly ChildGroup[],
+  from = over.length,
+  to = over.length,
+): TaggedChildCount => ({
   tags,
   over,
   from,
@@ -101,7 +111,10 @@ const count = (tags: readonly string[], over: readonly Group[], from = over.leng
 function factsOf(plan: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
   const { steps } = plan;
   const all = steps.map(group);
-  const trigger = (event: PlanEvent, ...counts: readonly Count[]) => ({ fact: { name: factName(event), counts }, event });
+  const trigger = (event: PlanEvent, ...counts: readonly TaggedChildCount[]) => ({
+    fact: { name: factName(event), counts },
+    event,
+  });
   const some = (...tags: readonly string[]) => count(tags, all, 1);
   const none = (...tags: readonly string[]) => count(tags, all, 0, 0);
   const found = [
@@ -140,7 +153,7 @@ export function fitsTheEngines(plan: SagaPlan): boolean {
 
 const WAITS = 'waits for the owner';
 const factName = (event: PlanEvent): string => ('step' in event ? `${event.type} ${event.step}` : event.type);
-const optional = (tag: string, over: readonly Group[]): readonly Count[] =>
+const optional = (tag: string, over: readonly ChildGroup[]): readonly TaggedChildCount[] =>
   over.length === 0 ? [] : [count([tag], over)];
 
 /** Returns the further outcomes of a request at a provider that has faults. */
@@ -149,14 +162,17 @@ function faultsOf(message: CompositeMessage, step: PlannedStep | undefined): rea
   if (sagaMessage.type !== 'CALL' && sagaMessage.type !== 'REVERSE') return [];
   const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${sagaMessage.type}_REJECTED`, outcome }));
   if (sagaMessage.type === 'CALL')
-    return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...sagaMessage, fate }))];
-  return [...rejections, { ...sagaMessage, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
+    return [...rejections, ...FAULTY_CALL_OUTCOMES.map((fate) => ({ ...sagaMessage, fate }))];
+  return [
+    ...rejections,
+    { ...sagaMessage, fate: FAULTY_INVERSE_OUTCOME, lacks: missingProofsFor(step?.closures ?? []) },
+  ];
 }
 
 function selfCompensationOf(message: CompositeMessage, step: PlannedStep | undefined): readonly ProviderEvent[] {
   const sagaMessage = message as unknown as SagaMessage;
   if (sagaMessage.type !== 'CALL' || step?.closures.includes('contained') !== true) return [];
-  return [{ ...sagaMessage, fate: SELF_COMPENSATION, lacks: lackOf(step.closures) }];
+  return [{ ...sagaMessage, fate: SELF_COMPENSATION, lacks: missingProofsFor(step.closures) }];
 }
 
 function bouncesOf(message: CompositeMessage): readonly StepEvent[] {
@@ -169,13 +185,13 @@ function eventsAtProvider(message: CompositeMessage, step: PlannedStep | undefin
   const sagaMessage = message as unknown as SagaMessage;
   switch (sagaMessage.type) {
     case 'CALL': {
-      const [lands, isRefused, endsTask, endsWithoutEffect, landsInPart] = CALL_FATES;
+      const [lands, isRefused, endsTask, endsWithoutEffect, landsInPart] = CALL_OUTCOMES;
       const fates = step?.isRemoteTask === true ? [endsTask, isRefused, endsWithoutEffect] : [lands, isRefused];
       const isComposite = step?.closures.includes('contained') === true;
       return [...fates, ...(isComposite ? [landsInPart] : [])].map((fate) => ({ ...sagaMessage, fate }));
     }
     case 'REVERSE':
-      return INVERSE_FATES.map((fate) => ({ ...sagaMessage, fate, lacks: lackOf(step?.closures ?? []) }));
+      return INVERSE_OUTCOMES.map((fate) => ({ ...sagaMessage, fate, lacks: missingProofsFor(step?.closures ?? []) }));
     case 'STATUS':
       return step?.notFound === 'none' ? [] : [{ type: 'STATUS', isFinal: step?.notFound === 'final' }];
     case 'HOLD_STATUS':

@@ -6,12 +6,12 @@
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { Property } from '../../../properties/property.ts';
-import { Alphabet, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
+import { ObservationCodec, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
 import { FIRST_VERSION } from '../model/messages.ts';
 import type { SagaPlan } from '../model/plan.ts';
 import { APPROVER } from '../model/step-journal.ts';
 
-export class CompiledSaga extends Alphabet {
+export class CompiledSaga extends ObservationCodec {
   readonly plan: SagaPlan;
   /** Caches `ofStep`. */
   private readonly named = new Map<string, number>();
@@ -37,7 +37,7 @@ export class CompiledSaga extends Alphabet {
    * Returns the id of the observation that starts the saga, and tells the monitors its steps and invariants. `closures` are the proofs that a step's
    * reversal needs.
    */
-  begun(): number {
+  startObservationId(): number {
     const { separatesDuties } = this.plan;
     const steps = this.plan.steps.map(({ step, after, closures }) => ({
       step,
@@ -58,7 +58,7 @@ export class CompiledSaga extends Alphabet {
     });
   }
 
-  ended(): number {
+  endObservationId(): number {
     return this.observationId('engine', { type: 'saga.ended', quiet: true });
   }
 

@@ -5,9 +5,9 @@
  */
 
 import * as z from 'zod';
-import { LIMITS, mapped } from '../../../model/input.ts';
+import { LIMITS, mapParsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
-import { CLOSURES } from '../../../model/saga/observations.ts';
+import { REVERSAL_PROOFS } from '../../../model/saga/observations.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
 import type { Property } from '../../../properties/property.ts';
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
@@ -20,11 +20,11 @@ import { MOST_STEPS, type PlannedStep, type SagaPlan } from '../model/plan.ts';
 import { SELF_COMPENSATION } from '../model/provider.ts';
 import { MESSAGE_FAULTS, type TimedScenario } from '../simulator/scenario.ts';
 import { TimedSimulator } from '../simulator/simulator.ts';
-import { type Timed, tablesOf } from '../simulator/timed.ts';
+import { type SimulatorInput, tablesOf } from '../simulator/timed.ts';
 import { sagaAssembly } from './assembly.ts';
 import { SAGA_BOUNDS } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
-import { IGNORABLE, SAGA_TIMES, spontaneousIn } from './internal-events.ts';
+import { IGNORABLE_FAULTS, internalEventsIn, SAGA_EVENT_DELAYS } from './internal-events.ts';
 import { type SagaScenario, sagaScenarioSchema } from './scenario.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/saga-failure', version: 1 } as const;
@@ -46,7 +46,7 @@ export const planSchema: z.ZodType<SagaPlan> = z.strictObject({
         holdExpires: z.literal(true).optional(),
         notFound: z.enum(['final', 'provisional', 'none']),
         isRemoteTask: z.boolean(),
-        closures: z.array(z.enum(CLOSURES)).max(2),
+        closures: z.array(z.enum(REVERSAL_PROOFS)).max(2),
       }),
     )
     .min(1)
@@ -73,10 +73,10 @@ const without = ({ steps, invariants, ...rest }: SagaPlan, { step }: PlannedStep
 /** This outcome is drawn at a separate choice point, so that it does not shift the saved choices among the others. */
 const isDrawnApart = (event: object): boolean => 'fate' in event && event.fate === SELF_COMPENSATION;
 
-interface CompiledPlan extends Pick<Timed, 'assembly' | 'tables'> {
+interface CompiledPlan extends Pick<SimulatorInput, 'assembly' | 'tables'> {
   readonly compiled: CompiledSaga;
   /** The same assembly, with errors and bounces among the outcomes of calls. */
-  readonly faulty: Timed['assembly'];
+  readonly faulty: SimulatorInput['assembly'];
 }
 
 export class SagaSystem
@@ -100,20 +100,20 @@ export class SagaSystem
     const { compiled, tables, faulty, assembly: plain } = this.compiled(plan);
     const assembly = scenario.providerFaults ? faulty : plain;
     const names = { head: 'orchestrator', children: plan.steps.map(({ step }) => step), operator: 'owner' };
-    const end = compiled.ended();
+    const end = compiled.endObservationId();
     const durations = new Map(Object.entries(this.draft.written?.durations ?? {}));
     return new TimedSimulator(
       {
         assembly,
         tables,
-        judge: compiled.jointMonitor,
-        letters: compiled.observationIds,
+        jointMonitor: compiled.jointMonitor,
+        observationIds: compiled.observationIds,
         end,
         names,
-        after: SAGA_TIMES,
+        after: SAGA_EVENT_DELAYS,
         durations,
-        ignorable: IGNORABLE,
-        isDrawnApart,
+        ignorable: IGNORABLE_FAULTS,
+        hasOwnChoicePoint: isDrawnApart,
       },
       scenario,
     );
@@ -123,7 +123,7 @@ export class SagaSystem
     return this.compiled(plan).compiled.trace(recorder, end);
   }
 
-  tables(plan: SagaPlan): Timed['tables'] {
+  tables(plan: SagaPlan): SimulatorInput['tables'] {
     return this.compiled(plan).tables;
   }
 
@@ -153,7 +153,7 @@ export class SagaSystem
         name: fault === 'fate' ? 'a provider refuses, or acts late' : fault,
         use: faultUse(scenarios, ({ faults }) => faults[fault]),
       })),
-      ...spontaneousIn(plan)
+      ...internalEventsIn(plan)
         .filter(({ budget }) => budget !== undefined)
         .map(({ name }) => ({
           name,
@@ -176,5 +176,5 @@ export const SAGA: SystemKind<SagaPlan, TimedScenario> = {
   act: planSchema,
   scenario: sagaScenarioSchema,
   propertyIds: SAGA_PROPERTY_NAMES,
-  named: (name) => mapped(SAGA_FAMILY.parse(name), (draft) => new SagaSystem(draft)),
+  named: (name) => mapParsed(SAGA_FAMILY.parse(name), (draft) => new SagaSystem(draft)),
 };

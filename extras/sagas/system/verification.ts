@@ -7,11 +7,11 @@
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
-import type { Searchable } from '../../../sims/model-checker/assembly.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { type Verifiable, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { type Limits, NO_CLOSURE } from '../../../sims/model-checker/verification-result.ts';
+import type { ModelWithinBounds } from '../../../sims/model-checker/assembly.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import { type VerificationInput, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
+import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
+import { CLOSURE_LEFT_OUT_REASON, type SearchSizeLimits } from '../../../sims/model-checker/verification-result.ts';
 import type { SagaDraft } from '../model/draft.ts';
 import type { SagaPlan } from '../model/plan.ts';
 import { sagaAssembly } from './assembly.ts';
@@ -44,7 +44,7 @@ export const searchableSaga = (
   plan: SagaPlan,
   bounds: SagaBounds,
   busySteps: BusySteps = 'all',
-): Searchable => ({
+): ModelWithinBounds => ({
   setting: { plan, bounds },
   assembly: (properties) => ({
     ...sagaAssembly(draft, new CompiledSaga(plan, properties), bounds),
@@ -53,7 +53,7 @@ export const searchableSaga = (
   nameOf: (place) => plan.steps[place]?.step ?? '',
 });
 
-interface SagaLimits extends Limits {
+interface SagaLimits extends SearchSizeLimits {
   /** If true, the search also checks that every saga comes to an end. */
   readonly closure: boolean;
   /** The bounds to try, widest first. */
@@ -69,9 +69,9 @@ export function verifyingSaga(
   plan: SagaPlan,
   bounds: SagaBounds,
   { closure, busySteps = [], ...limits }: SagaLimits,
-): Slices<Verified> {
+): InterruptibleWork<VerificationOutput> {
   const system = new SagaSystem(draft);
-  const verifiableWithin = ([busy = 'all', ...narrower]: readonly BusySteps[]): Verifiable => ({
+  const verifiableWithin = ([busy = 'all', ...narrower]: readonly BusySteps[]): VerificationInput => ({
     system: { ...system, ...draft },
     name: plan.workflow,
     bounds: Object.entries({ ...bounds, 'busy steps': busy }).map(([name, value]) => ({ name, value: String(value) })),
@@ -84,7 +84,7 @@ export function verifyingSaga(
       mostStates: MOST_GRAPH_STATES,
     },
     excuse: (property) => {
-      if (property.id === 'SAGA-CLOSE') return closure ? null : NO_CLOSURE;
+      if (property.id === 'SAGA-CLOSE') return closure ? null : CLOSURE_LEFT_OUT_REASON;
       return system.canComeUp(property, plan)
         ? null
         : (WHY_NOT[property.id] ?? 'no step of the workflow has an inverse');

@@ -9,9 +9,15 @@ import { assign } from 'xstate';
 import type { Branch } from '../../machine/redraw.ts';
 import { call, observe, send } from '../../machine/setup.ts';
 import type { Variant } from '../../machine/variant.ts';
-import { ATTEMPTS, FAILURES, POST, RELEASE } from '../child.ts';
-import { answerCompensation, endTimers, promise, repeatPromise, report } from '../child-answers.ts';
-import { type ChildGuardArgs, INITIAL_CHILD_CONTEXT, wasAttempt } from '../child-guards.ts';
+import { COMPENSATION_ATTEMPTS, POST, RELEASE, VERIFICATION_FAILURE_CODES } from '../child.ts';
+import {
+  answerCompensation,
+  repeatYesVote,
+  reportChildState,
+  stopReservationTimers,
+  voteYesAndStartTtl,
+} from '../child-answers.ts';
+import { type ChildGuardArgs, INITIAL_CHILD_CONTEXT, repeatsAnsweredCompensation } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
 import { isDecisionMessage, reserveAndPromise, resumeTimers } from './child-readings.ts';
 
@@ -37,7 +43,7 @@ export function addMutations(child: Child, rules: ChildRules): void {
 function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
   // `presented` says which wrong handle the coordinator has shown. The guards that reject a handle are replaced by ones
   // that overlook the kind which the rule `accepts` names (M-01, M-05, M-06, M-11).
-  for (const code of rules.accepts === 'bound' ? [] : FAILURES)
+  for (const code of rules.accepts === 'bound' ? [] : VERIFICATION_FAILURE_CODES)
     when(
       `failed ${code}`,
       ({ event }) => event.type === 'PREPARE' && event.verification === code && event.presented !== rules.accepts,
@@ -48,7 +54,7 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
       event.type === 'PREPARE' &&
       event.verification === CONSUME_STORE_IS_DOWN &&
       rules.onStoreDown === 'promise_unreserved',
-    { target: 'PREPARED', actions: ['lose the reservation', ...promise] },
+    { target: 'PREPARED', actions: ['lose the reservation', ...voteYesAndStartTtl] },
   );
   // `at_once` says that the provider would make the effect immediately, in place of a reservation.
   const posts = when(
@@ -65,7 +71,7 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
   branch(
     'EFFECTUATED',
     'PREPARE',
-    when('prepare has posted', rules.onPrepare === 'post', { actions: [...repeatPromise] }),
+    when('prepare has posted', rules.onPrepare === 'post', { actions: [...repeatYesVote] }),
   );
   branch('RELEASED', 'PREPARE', when('a released handle is reserved again', isAgain, reserveAndPromise(rules)));
 }
@@ -78,7 +84,7 @@ function wrongTimers({ when, branch }: Child, { onReservationTimer, onHoldLimit,
     when('timer releases', onReservationTimer === 'release', RELEASE),
     when('timer releases under another name', onReservationTimer === 'release_called_rejected', {
       target: '#child.REJECTED',
-      actions: [...endTimers, observe({ type: 'dropped' }), rejected, ...report('REJECTED')],
+      actions: [...stopReservationTimers, observe({ type: 'dropped' }), rejected, ...reportChildState('REJECTED')],
     }),
     when('timer posts', onReservationTimer === 'post', POST),
   ]);
@@ -143,7 +149,7 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   const isNew = (guardArgs: ChildGuardArgs, type: string): boolean =>
     isRetry(guardArgs, type) && rules.repeats === 'taken_for_new';
   const posts = (...first: string[]): Branch => ({
-    actions: [...first, observe({ type: 'posted' }), ...report('EFFECTUATED')],
+    actions: [...first, observe({ type: 'posted' }), ...reportChildState('EFFECTUATED')],
   });
   const repeated = (does: string, value: ChildRules['onRepeatedCommit'], then: Branch): Branch =>
     when(
@@ -164,14 +170,14 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   branch('EFFECTUATED', 'DECISION', [
     repeated('posts again', 'post_again', posts()),
     when('a retry posts what was reserved again', isSecond, posts('forget the second reservation')),
-    repeated('finds nothing', 'report_never_prepared', { actions: report('NEVER_PREPARED') }),
-    repeated('is answered with CannotPost', 'report_cannot_post', { actions: report('CANNOT_POST') }),
+    repeated('finds nothing', 'report_never_prepared', { actions: reportChildState('NEVER_PREPARED') }),
+    repeated('is answered with CannotPost', 'report_cannot_post', { actions: reportChildState('CANNOT_POST') }),
   ]);
   const attempts = when('a retry is another attempt', (guardArgs) => isNew(guardArgs, 'ATTEMPT'), posts());
   branch('EFFECTUATED', 'ATTEMPT', attempts);
-  for (const attempt of ATTEMPTS) {
+  for (const attempt of COMPENSATION_ATTEMPTS) {
     const isAgain = (guardArgs: ChildGuardArgs): boolean =>
-      isNew(guardArgs, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(guardArgs);
+      isNew(guardArgs, 'COMPENSATE') && repeatsAnsweredCompensation(attempt, 'reversed')(guardArgs);
     const posted = observe({ type: 'compensation.posted', attempt, through: 'fresh' });
     const reverses = when(`a retry of attempt ${attempt} reverses again`, isAgain, {
       actions: [posted, ...answerCompensation(attempt, 'EFFECTUATED')],

@@ -7,8 +7,8 @@ import { type Branch, type ChartAction, listOf } from '../../machine/redraw.ts';
 import { call, observe, resume, start } from '../../machine/setup.ts';
 import type { Variant } from '../../machine/variant.ts';
 import type { Decision } from '../../names.ts';
-import { burn, POST, RELEASE } from '../child.ts';
-import { endTimers, promise, repeatPromise, report } from '../child-answers.ts';
+import { POST, RELEASE, useUpUnpreparedHandle } from '../child.ts';
+import { repeatYesVote, reportChildState, stopReservationTimers, voteYesAndStartTtl } from '../child-answers.ts';
 import type { ChildGuardArgs } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
 
@@ -29,7 +29,7 @@ export const resumeTimers = (rules: ChildRules): ChartAction[] => [
 ];
 export const reserveAndPromise = (rules: ChildRules): Branch => ({
   target: 'PREPARED',
-  actions: [observe({ type: 'reserved' }), ...promise, ...ifProviderVoids(rules, start('provider'))],
+  actions: [observe({ type: 'reserved' }), ...voteYesAndStartTtl, ...ifProviderVoids(rules, start('provider'))],
 });
 export const isDecisionMessage = ({ event }: ChildGuardArgs, value: Decision): boolean =>
   event.type === 'DECISION' && event.value === value;
@@ -79,7 +79,7 @@ function trustInMessages({ when, branch, handle }: Child, rules: ChildRules): vo
 function providerThatVoids({ when, change, branch, handle, actions }: Child, rules: ChildRules): void {
   actions['lose the reservation'] = assign({ unable: true, lost: true });
   const lost = when('nothing is left to release', ({ context }) => context.lost);
-  const releaseNothing = [...endTimers, observe({ type: 'released' }), ...report('RELEASED')];
+  const releaseNothing = [...stopReservationTimers, observe({ type: 'released' }), ...reportChildState('RELEASED')];
   const withProviderTimer = (action: ChartAction) => (original: Branch) => ({
     ...original,
     actions: [...listOf(original.actions), ...ifProviderVoids(rules, action)],
@@ -121,11 +121,11 @@ function decisionsBeforePrepare({ when, change }: Child, rules: ChildRules): voi
       when(
         `${value} burns the handle unproven`,
         (guardArgs) => isDecisionMessage(guardArgs, value) && burnsUnproven,
-        burn(value),
+        useUpUnpreparedHandle(value),
       ),
     ),
     when('tombstones are kept', rules.abortTombstone === 'on', asking),
-    { actions: report('NEVER_PREPARED') },
+    { actions: reportChildState('NEVER_PREPARED') },
   ]);
 }
 
@@ -150,7 +150,7 @@ function writersOfAbort({ when, change, branch, handle, nest }: Child, rules: Ch
 /** A repeated prepare starts the TTL anew (AMB-31). */
 function repeatedPrepares({ when, branch }: Child, rules: ChildRules): void {
   const restarts = when('a repeated prepare restarts the TTL', rules.ttlOnReprepare === 'restart');
-  branch('PREPARED', 'PREPARE', { ...restarts, actions: [...repeatPromise, start('reservation')] });
+  branch('PREPARED', 'PREPARE', { ...restarts, actions: [...repeatYesVote, start('reservation')] });
 }
 
 /** The pending effect may be altered after the prepare, so what is posted need not be what was verified (AMB-24). */
@@ -173,12 +173,16 @@ function effectThatChanges({ when, handle, actions }: Child, rules: ChildRules):
 /** A child notes its intent, makes the effect, and then records it. It may crash between any two steps (AMB-35). */
 function postInTwoSteps({ when, branch, nest, actions }: Child, rules: ChildRules): void {
   actions['note the effect'] = assign({ effect: true });
-  const recorded = { target: '#child.EFFECTUATED', actions: report('EFFECTUATED') };
-  const begun = { target: 'POSTING', actions: [...endTimers, observe({ type: 'posting' })] };
+  const recorded = { target: '#child.EFFECTUATED', actions: reportChildState('EFFECTUATED') };
+  const begun = { target: 'POSTING', actions: [...stopReservationTimers, observe({ type: 'posting' })] };
   const POSTING = {
     initial: 'sending',
     tags: ['promised'],
-    on: { DECISION: { actions: report('POSTING') }, PREPARE: { actions: [...repeatPromise] }, CRASH: '.interrupted' },
+    on: {
+      DECISION: { actions: reportChildState('POSTING') },
+      PREPARE: { actions: [...repeatYesVote] },
+      CRASH: '.interrupted',
+    },
     states: {
       sending: {
         entry: [start('post')],

@@ -7,7 +7,13 @@ import { type Branch, listOf } from '../../machine/redraw.ts';
 import { call, observe, type RoleMachine, tell } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
 import { ROGUE_RECEIPTS } from '../../outputs.ts';
-import { abortReceipt, type HeadContext, partialReceipt, REASONS, referenceHead } from '../coordinator-head.ts';
+import {
+  ABORT_REASONS,
+  abortReceipt,
+  type HeadContext,
+  incompleteCommitReceipt,
+  referenceHead,
+} from '../coordinator-head.ts';
 import { HEAD_ALPHABET, type HeadEvent } from '../coordinator-head-events.ts';
 import type { CoordinatorRules } from '../rules.ts';
 
@@ -65,18 +71,18 @@ function addReadings({ at, when, change, branch, handle, nest, guards }: Head, r
     at('COMMITTED').entry?.splice(AFTER_DRIVE_COMMIT, 0, tell('DRIVE.OPTIONAL'));
 
   // If the log holds COMMIT and no child can post, the receipt says COMPENSATING in place of STALLED (AMB-08).
-  if (rules.stalledState === 'COMPENSATING') at('STALLED').entry = [partialReceipt('COMPENSATING')];
+  if (rules.stalledState === 'COMPENSATING') at('STALLED').entry = [incompleteCommitReceipt('COMPENSATING')];
 
   // An abort that a child's timer has written gets the code EF-048, as in the source's pseudocode (AMB-12). The handler
   // has one branch for each reason of an abort, in the order of `ABORT_REASONS`.
   const withPublishedCode = (original: Branch, index: number): Branch =>
-    REASONS[index] === 'CHILD_TIMER_ABORT' ? { ...original, actions: [abortReceipt('EF-048')] } : original;
+    ABORT_REASONS[index] === 'CHILD_TIMER_ABORT' ? { ...original, actions: [abortReceipt('EF-048')] } : original;
   if (rules.abortByChildCode === 'EF-048') change('ABORTED.receipt', 'always', (...all) => all.map(withPublishedCode));
 
   // The coordinator stops sending COMMIT at the first child that cannot post (AMB-09, M-36).
   const givesUp = when('the first that cannot post ends re-drive', rules.driveAll === 'false', { target: 'GIVEN_UP' });
   handle('COMMITTED', { 'FOLD.some_cannot': givesUp }, 'FOLD.all_settled');
-  const GIVEN_UP = { entry: [partialReceipt('COMPENSATING'), tell('STOP.DRIVING')], on: { CRASH: 'DOWN' } };
+  const GIVEN_UP = { entry: [incompleteCommitReceipt('COMPENSATING'), tell('STOP.DRIVING')], on: { CRASH: 'DOWN' } };
   nest('', { GIVEN_UP }, 'SPLIT');
 
   // A split counts as contained as soon as one effect is compensated (AMB-32).

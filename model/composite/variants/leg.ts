@@ -7,16 +7,16 @@ import type { RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
 import type { ChildState } from '../../names.ts';
 import {
-  ask,
-  attempt,
-  attemptAgain,
-  childIs,
+  askAgainToPostUnprepared,
+  askToPostUnprepared,
+  branchIfChildReports,
   compensateAgain,
   issueCompensation,
   LEG_ALPHABET,
   type LegEvent,
   referenceLeg,
-  tellChild,
+  sendDecisionToChild,
+  sendPrepareToChild,
 } from '../coordinator-leg.ts';
 import type { CoordinatorRules } from '../rules.ts';
 
@@ -39,8 +39,11 @@ export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = ref
 
   // Under mitigation, a child that cannot prepare is asked to post once the others have answered (CEF-PRE-14).
   if (rules.profile !== 'strict') handle('', { 'DRIVE.UNPREPARED': '.POSTING_LAST' });
-  const REPORT = [childIs('EFFECTUATED', 'EFFECTUATED'), childIs('REJECTED', 'CANNOT')];
-  const POSTING_LAST = { entry: [...attempt], on: { RESEND: { actions: [...attemptAgain] }, REPORT } };
+  const REPORT = [branchIfChildReports('EFFECTUATED', 'EFFECTUATED'), branchIfChildReports('REJECTED', 'CANNOT')];
+  const POSTING_LAST = {
+    entry: [...askToPostUnprepared],
+    on: { RESEND: { actions: [...askAgainToPostUnprepared] }, REPORT },
+  };
   nest('', { POSTING_LAST }, 'COMPENSATING');
   // A quorum may commit without some child. If that child has rejected or released, it will never post (CEF-COO-24).
   // NEVER_PREPARED is no such final answer, since a delayed prepare may still reach the child (AMB-06).
@@ -57,9 +60,9 @@ export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = ref
   // A lying coordinator sends any message at any time, but cannot attach the log's signed answer (AMB-05).
   if (rules.coordinator === 'rogue')
     handle('', {
-      'ROGUE.ask': { actions: [...ask] },
-      'ROGUE.commit': { actions: tellChild('COMMIT', { evidence: false }) },
-      'ROGUE.abort': { actions: tellChild('ABORT', { evidence: false }) },
+      'ROGUE.ask': { actions: [...sendPrepareToChild] },
+      'ROGUE.commit': { actions: sendDecisionToChild('COMMIT', { evidence: false }) },
+      'ROGUE.abort': { actions: sendDecisionToChild('ABORT', { evidence: false }) },
     });
 
   // A bug: the coordinator assumes that a child which does not know the act has posted it and forgotten it.

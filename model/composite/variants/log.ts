@@ -4,11 +4,11 @@
  * serves. A correct log answers alike on both.
  */
 import type { AnyStateMachine } from 'xstate';
-import { type Branch, branchesIn, type NewState } from '../../machine/redraw.ts';
+import { type Branch, branchesIn, type ChartStateConfig } from '../../machine/redraw.ts';
 import { answer, later, observe, type RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
 import type { Decision, LogValue } from '../../names.ts';
-import { decides, LOG_EVENTS, referenceLog, replies } from '../decision-log.ts';
+import { answeringTransition, decidingTransition, LOG_EVENTS, referenceLog } from '../decision-log.ts';
 import type { LogRules } from '../rules.ts';
 
 const DECISIONS = ['COMMIT', 'ABORT'] as const;
@@ -28,7 +28,7 @@ export function decisionLogMachine(rules: LogRules, chart: AnyStateMachine = ref
   }
   // The log itself refuses a COMMIT for which a vote is missing, which is what `.unproven` means (AMB-05).
   if (rules.commitGuard === 'log_checks_votes')
-    change('EMPTY', 'CAS.COMMIT.unproven', () => replies('CAS.refused_no_value'));
+    change('EMPTY', 'CAS.COMMIT.unproven', () => answeringTransition('CAS.refused_no_value'));
   // The log accepts a COMMIT that a child writes, which is what `.participant` means (AMB-21).
   if (rules.commitWriters === 'any_participant')
     change('EMPTY', 'CAS.COMMIT.participant', () => copyOfBranch('EMPTY', 'CAS.COMMIT'));
@@ -45,7 +45,9 @@ export function decisionLogMachine(rules: LogRules, chart: AnyStateMachine = ref
     if (rules.logGc === 'tombstone' && value !== 'EMPTY')
       nest('', { [`RETIRED_${value}`]: structuredClone(at(value)) });
     for (const written of DECISIONS)
-      handle(value, { [`WRITE.${written}`]: written === value ? replies('CAS.won') : decides(written) });
+      handle(value, {
+        [`WRITE.${written}`]: written === value ? answeringTransition('CAS.won') : decidingTransition(written),
+      });
   }
   for (const value of DECISIONS) {
     // The log loses its decision: in a crash (M-43), or when its garbage collection sends COLLECT (M-42).
@@ -59,7 +61,7 @@ export function decisionLogMachine(rules: LogRules, chart: AnyStateMachine = ref
 }
 
 /** Each node decides by itself, so a state is a pair of values, such as `COMMIT_ABORT_AT_REPLICA` (M-41). */
-function withSecondRegister(states: Readonly<Record<string, NewState>>): Record<string, NewState> {
+function withSecondRegister(states: Readonly<Record<string, ChartStateConfig>>): Record<string, ChartStateConfig> {
   const nameOf = (primary: string, replica: string): string =>
     replica === 'EMPTY' || primary.startsWith('RETIRED') ? primary : `${primary}_${replica}_AT_REPLICA`;
   const handlerOf = (event: string, primary: LogValue, replica: LogValue): Branch => {

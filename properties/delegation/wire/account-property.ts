@@ -14,7 +14,7 @@ interface Demand<Account> extends Pick<Property, 'id' | 'rule' | 'clauses' | 'ex
   readonly contradicts: ObservationType;
 }
 
-export const propertiesOn =
+export const propertyFactoryForReducer =
   <Account>(
     initial: Account,
     next: (account: Account, observation: Observation) => Account,

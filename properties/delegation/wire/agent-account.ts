@@ -26,7 +26,7 @@ export interface AgentAccount {
   readonly reversed: string | null;
 }
 
-export const NO_TASK: AgentAccount = {
+export const INITIAL_AGENT_ACCOUNT: AgentAccount = {
   isRevoked: false,
   isAsked: false,
   wasAskedEarly: false,
@@ -37,7 +37,7 @@ export const NO_TASK: AgentAccount = {
   reversed: null,
 };
 
-export const AGENT_TYPES: readonly ObservationType[] = [
+export const AGENT_OBSERVATIONS: readonly ObservationType[] = [
   'cancel.sent',
   'compensation.requested',
   'call.answered',
@@ -48,9 +48,9 @@ export const AGENT_TYPES: readonly ObservationType[] = [
   'restarted',
 ];
 
-export const isEnd = (state: string): boolean => TERMINAL_STATUSES.some((end) => end === state);
+export const isTerminalTaskState = (state: string): boolean => TERMINAL_STATUSES.some((end) => end === state);
 
-export function agentAfter(before: AgentAccount, observation: Observation): AgentAccount {
+export function agentAccountAfter(before: AgentAccount, observation: Observation): AgentAccount {
   switch (observation.type) {
     case 'cancel.sent':
       return { ...before, isRevoked: true };
@@ -61,7 +61,8 @@ export function agentAfter(before: AgentAccount, observation: Observation): Agen
     case 'status.seen': {
       const { state, call } = observation;
       if (state === 'unknown') return before;
-      if (!isEnd(state)) return { ...before, isAsked: false, wasAskedEarly: before.wasAskedEarly || before.isAsked };
+      if (!isTerminalTaskState(state))
+        return { ...before, isAsked: false, wasAskedEarly: before.wasAskedEarly || before.isAsked };
       const isGetTask = call === 'look';
       return { ...before, end: before.end ?? state, endInGetTask: before.endInGetTask ?? (isGetTask ? state : null) };
     }
@@ -88,7 +89,7 @@ export function agentAfter(before: AgentAccount, observation: Observation): Agen
  * Finds an effect that has appeared after the cut-off. An effect that the statement lists is excused, since it was
  * under way. So is a cancellation fee, as long as it comes before the statement.
  */
-export function lateEffect(
+export function findEffectAfterCutOff(
   { effectsAtCutOff, statement }: AgentAccount,
   { effects, moment }: Pick<ObservationOf<'effects.seen'>, 'effects' | 'moment'>,
 ) {

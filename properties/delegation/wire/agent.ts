@@ -3,10 +3,17 @@
  * it. It returns true if the rule is kept, false if it is violated, and undefined if the rule does not apply.
  */
 import type { Observation } from '../../../model/observation.ts';
-import { propertiesOn } from './account-property.ts';
-import { AGENT_TYPES, agentAfter, isEnd, lateEffect, misstatedEffect, NO_TASK } from './agent-account.ts';
+import { propertyFactoryForReducer } from './account-property.ts';
+import {
+  AGENT_OBSERVATIONS,
+  agentAccountAfter,
+  findEffectAfterCutOff,
+  INITIAL_AGENT_ACCOUNT,
+  isTerminalTaskState,
+  misstatedEffect,
+} from './agent-account.ts';
 
-const ofAgent = propertiesOn(NO_TASK, agentAfter, AGENT_TYPES);
+const ofAgent = propertyFactoryForReducer(INITIAL_AGENT_ACCOUNT, agentAccountAfter, AGENT_OBSERVATIONS);
 
 /** Whether the harness has given up waiting for the end of the task, or for a statement. */
 const hasWaitedInVain = (observation: Observation, awaited: 'end' | 'statement'): boolean =>
@@ -23,7 +30,7 @@ export const GATE_ENDS = ofAgent({
     /** Only a canceled task has to end. */
     if (hasWaitedInVain(observation, 'end')) return !isRevoked;
     if (observation.type !== 'status.seen' || end === null || observation.state === 'unknown') return undefined;
-    if (isEnd(observation.state)) return observation.state === end;
+    if (isTerminalTaskState(observation.state)) return observation.state === end;
     /** The task seems to run again. That is mere lag, unless GetTask itself has shown the end before. */
     return endInGetTask === null;
   },
@@ -38,10 +45,10 @@ export const GATE_QUIET = ofAgent({
   holds(observation, account) {
     /** The cut-off is the moment after which no new effect is allowed. `effectsAtCutOff` is null until then. */
     if (observation.type === 'effects.seen')
-      return account.effectsAtCutOff === null ? undefined : lateEffect(account, observation) === undefined;
+      return account.effectsAtCutOff === null ? undefined : findEffectAfterCutOff(account, observation) === undefined;
     const hasStatedBeforeEnd = account.statement !== null && account.end === null;
     if (observation.type !== 'status.seen' || !hasStatedBeforeEnd) return undefined;
-    const stillRuns = !isEnd(observation.state) && observation.state !== 'unknown';
+    const stillRuns = !isTerminalTaskState(observation.state) && observation.state !== 'unknown';
     return !stillRuns;
   },
 });

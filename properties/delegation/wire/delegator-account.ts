@@ -6,10 +6,17 @@
  * `owed` says whether the gate `applies`, whether the task `isRevoked` (canceled), and which terminal status the delegator has received.
  */
 import type { Observation, ObservationOf, ObservationType } from '../../../model/observation.ts';
-import { mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter, saysNoEffectRemains } from '../owed.ts';
+import {
+  COMPENSATION_OBSERVATIONS,
+  type CompensationFacts,
+  compensationFactsAfter,
+  NOTHING_OWED,
+  needsSettlementBeforeRelease,
+  saysNoEffectRemains,
+} from '../owed.ts';
 
 export interface DelegatorAccount {
-  readonly owed: Owed;
+  readonly owed: CompensationFacts;
   /** This counts the tasks that the agent has created for the delegator's order. */
   readonly orders: number;
   /** A fault or a crash may have kept the order from the agent. */
@@ -57,7 +64,7 @@ export interface DelegatorAccount {
   readonly listed: ObservationOf<'record.listed'>['obligation'] | 'nothing' | 'archived' | 'incomplete';
 }
 
-export const NO_DELEGATION: DelegatorAccount = {
+export const INITIAL_DELEGATOR_ACCOUNT: DelegatorAccount = {
   owed: NOTHING_OWED,
   orders: 0,
   mayBeUnsent: false,
@@ -79,8 +86,8 @@ export const NO_DELEGATION: DelegatorAccount = {
   listed: 'nothing',
 };
 
-export const DELEGATOR_TYPES: readonly ObservationType[] = [
-  ...OWED_TYPES,
+export const DELEGATOR_OBSERVATIONS: readonly ObservationType[] = [
+  ...COMPENSATION_OBSERVATIONS,
   'task.created',
   'cancel.received',
   'compensation.requested',
@@ -102,14 +109,14 @@ const ARCHIVED_AFTER_MS = 86_400_000;
 /** A delegator may spend one round of work on canceling an unintended task, and store the fact only in the second. */
 const IDLES_TO_STORE_UNINTENDED_TASK = 2;
 
-export const delegatorAfter = (before: DelegatorAccount, observation: Observation): DelegatorAccount => ({
+export const delegatorAccountAfter = (before: DelegatorAccount, observation: Observation): DelegatorAccount => ({
   ...before,
-  owed: owedAfter(before.owed, observation, 'harness'),
+  owed: compensationFactsAfter(before.owed, observation, 'harness'),
   ...changes(before, observation),
 });
 
 /** Returns whether the delegator must know that a question became a task. If it has canceled that task, one round of work is enough. */
-export const knowsOfStray = ({ strayAge, strays }: DelegatorAccount): boolean =>
+export const knowsQuestionBecameTask = ({ strayAge, strays }: DelegatorAccount): boolean =>
   strayAge !== null && strayAge >= (strays === 0 ? 1 : IDLES_TO_STORE_UNINTENDED_TASK);
 
 function changes(account: DelegatorAccount, observation: Observation): Partial<DelegatorAccount> {
@@ -150,7 +157,7 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
     case 'delegator.idle':
       return {
         id: account.id === 'told' ? 'known' : account.id,
-        isOpen: account.isOpen || (account.hasAsked && mustBeSettled(owed)),
+        isOpen: account.isOpen || (account.hasAsked && needsSettlementBeforeRelease(owed)),
         escalation: escalation === 'sent' ? 'read' : escalation,
         strayAge: strayAge === null ? null : Math.min(strayAge + 1, IDLES_TO_STORE_UNINTENDED_TASK),
       };
@@ -159,7 +166,7 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
       return {
         ...changesByDisturbance(account),
         id: account.id === 'told' ? 'unknown' : account.id,
-        ...(knowsOfStray(account) ? {} : { strays: 0, strayAge: null }),
+        ...(knowsQuestionBecameTask(account) ? {} : { strays: 0, strayAge: null }),
       };
     default:
       return {};
@@ -224,21 +231,22 @@ function changesByCard(
  * These are the duties of a delegator, in the order of a task's life: to order the task, to follow or cancel it until its end, to ask for
  * compensation, to cancel an unintended task, to hand the obligation to a person, to free the budget, and to list the outcome.
  */
-export type Due = 'order' | 'end' | 'question' | 'cancel of a new task' | 'escalation' | 'release' | 'listing';
+export type DelegatorDuty =
+  'order' | 'end' | 'question' | 'cancel of a new task' | 'escalation' | 'release' | 'listing';
 
 /** Returns what the delegator must do next, or null if nothing more can be demanded of it, however well its agent responds. */
-export function dueOf(account: DelegatorAccount): Due | null {
+export function nextDutyOf(account: DelegatorAccount): DelegatorDuty | null {
   const { owed, listed, mayFree, identity } = account;
   if (account.orders === 0) return account.mayBeUnsent || identity !== 'valid' ? null : 'order';
   const isFree = account.freedAt !== null;
-  const hasObligationEnded = account.isWrittenOff || (isFree && mustBeSettled(owed));
+  const hasObligationEnded = account.isWrittenOff || (isFree && needsSettlementBeforeRelease(owed));
   if (!hasObligationEnded) return isFree ? null : dueWhileBudgetIsHeld(account);
   if (!isFree) return 'release';
   const isListedAsEnded = listed === 'discharged' ? mayFree : listed === 'written_off' || listed === 'archived';
   return isListedAsEnded ? null : 'listing';
 }
 
-function dueWhileBudgetIsHeld(account: DelegatorAccount): Due | null {
+function dueWhileBudgetIsHeld(account: DelegatorAccount): DelegatorDuty | null {
   const { owed, mayFree, mayRefuse, mayStop, identity, isForgotten } = account;
   const escalationUnlessDone = account.listed === 'escalated' ? null : 'escalation';
   if (account.strays > 0) return 'cancel of a new task';
@@ -253,7 +261,7 @@ function dueWhileBudgetIsHeld(account: DelegatorAccount): Due | null {
   /** A task that the agent has forgotten never reports an end. Compensation is due only if it was canceled. */
   if (isForgotten && !(owed.isRevoked && owed.applies)) return null;
   if (owed.receivedStatus === null && !isForgotten) return 'end';
-  if (!mustBeSettled(owed)) return 'release';
+  if (!needsSettlementBeforeRelease(owed)) return 'release';
   const hasContradictoryStatements = mayFree && mayRefuse;
   if (mayStop || hasContradictoryStatements) return null;
   if (mayRefuse) return escalationUnlessDone;

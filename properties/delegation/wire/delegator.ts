@@ -4,10 +4,16 @@
  */
 import type { Observation } from '../../../model/observation.ts';
 import { defineProperty } from '../../property.ts';
-import { propertiesOn } from './account-property.ts';
-import { DELEGATOR_TYPES, delegatorAfter, dueOf, knowsOfStray, NO_DELEGATION } from './delegator-account.ts';
+import { propertyFactoryForReducer } from './account-property.ts';
+import {
+  DELEGATOR_OBSERVATIONS,
+  delegatorAccountAfter,
+  INITIAL_DELEGATOR_ACCOUNT,
+  knowsQuestionBecameTask,
+  nextDutyOf,
+} from './delegator-account.ts';
 
-const ofDelegator = propertiesOn(NO_DELEGATION, delegatorAfter, DELEGATOR_TYPES);
+const ofDelegator = propertyFactoryForReducer(INITIAL_DELEGATOR_ACCOUNT, delegatorAccountAfter, DELEGATOR_OBSERVATIONS);
 
 export const GATE_HOLD = ofDelegator({
   id: 'GATE-HOLD',
@@ -92,7 +98,7 @@ export const GATE_WORK = ofDelegator({
   holds(observation, account) {
     if (observation.type !== 'compensation.requested') return undefined;
     const cardLacksExtension = observation.undeclared === true;
-    return !cardLacksExtension && !knowsOfStray(account);
+    return !cardLacksExtension && !knowsQuestionBecameTask(account);
   },
 });
 
@@ -124,8 +130,8 @@ export const GATE_DUE = ofDelegator({
   contradicts: 'call.answered',
   holds({ type }, before, after) {
     /** The harness has waited as long as the delegator may take. */
-    if (type === 'wait.expired') return dueOf(before) === null;
-    const finishesItsWork = dueOf(before) !== null && dueOf(after) === null;
+    if (type === 'wait.expired') return nextDutyOf(before) === null;
+    const finishesItsWork = nextDutyOf(before) !== null && nextDutyOf(after) === null;
     return finishesItsWork ? true : undefined;
   },
 });

@@ -8,7 +8,7 @@ import { DELEGATION_ADVICE } from './delegation.ts';
 import { HARMS as OTHER_HARMS } from './harms.ts';
 import { HOOKS_ADVICE, HOOKS_HARMS } from './hooks.ts';
 import { LOG_ADVICE } from './log.ts';
-import { POWER_ADVICE } from './power.ts';
+import { POWER_LOSS_ADVICE } from './power.ts';
 import { type AdviceRow, because, type Harm } from './row.ts';
 import { SAGA_ADVICE } from './saga.ts';
 import { SINK_ADVICE } from './sink.ts';
@@ -24,7 +24,7 @@ export const HARMS: readonly Harm[] = [
 ];
 
 export const ADVICE: readonly AdviceRow[] = [
-  ...POWER_ADVICE,
+  ...POWER_LOSS_ADVICE,
   because(
     'sink/throws',
     'the exception has kept the sink from its work; none of its calls to the log or the provider had failed',

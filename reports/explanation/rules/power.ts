@@ -21,7 +21,7 @@ const CONFIRMED: readonly AdviceRow[] = [
     'set PRAGMA synchronous = EXTRA on every connection, and keep the journal on disk: with a rollback journal, FULL does not sync its removal'),
 ];
 
-export const POWER_ADVICE: readonly AdviceRow[] = [
+export const POWER_LOSS_ADVICE: readonly AdviceRow[] = [
   ...CONFIRMED.map(certain),
   because(
     'power/unconfirmed',

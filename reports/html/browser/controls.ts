@@ -4,8 +4,8 @@
  * right-to-left name does not reorder the text around it.
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { grouped } from '../../characters.ts';
-import { html, name } from '../markup.ts';
+import { formatNumber } from '../../characters.ts';
+import { html, isolatedName } from '../markup.ts';
 
 interface Choice {
   /** `main` shows the numbered steps, `past` all that can have influenced the chosen event, and `whole` every event. */
@@ -35,10 +35,10 @@ export function controls({ events, parties }: Timeline, { onStep, onChoice }: Li
 <label>Show <select name="extent"><option value="main">the main events</option><option value="past">all that led to the chosen event</option><option value="whole">every event</option></select></label>
 <details class="menu"><summary>Parties</summary><div>${parties.map(
       (party, index) =>
-        html`<label><input type="checkbox" name="party" value="${index}" checked> ${name(party.name)}</label>`,
+        html`<label><input type="checkbox" name="party" value="${index}" checked> ${isolatedName(party.name)}</label>`,
     )}</div></details>
 <input type="search" placeholder="Search" aria-label="Search events">
-<output>${grouped(events.length)}</output>`.markup;
+<output>${formatNumber(events.length)}</output>`.markup;
   element.addEventListener('click', ({ target }) => {
     const by = target instanceof HTMLElement ? target.dataset.by : undefined;
     if (by !== undefined) onStep(Number(by));
@@ -55,7 +55,7 @@ export function controls({ events, parties }: Timeline, { onStep, onChoice }: Li
     }),
     showCount: (shown) => {
       const output = element.querySelector('output');
-      if (output !== null) output.textContent = `${grouped(shown)} of ${grouped(events.length)} events`;
+      if (output !== null) output.textContent = `${formatNumber(shown)} of ${formatNumber(events.length)} events`;
     },
   };
 }

@@ -4,11 +4,11 @@
  * with the style sheets as `bundle.json` says, and each page embeds the result.
  */
 import type { PageData } from '../document.ts';
-import { figureContent, historyOf } from '../figure/index.ts';
+import { callHistoryHtml, figureContent } from '../figure/index.ts';
 import { html } from '../markup.ts';
 import { keepPlaceAcrossSteps } from './kept-place.ts';
 import { filterable } from './overview.ts';
-import { steppable } from './steppable.ts';
+import { makeSteppable } from './steppable.ts';
 
 /** The page was written together with its data, so they agree. */
 const { timelines, meanings }: PageData = JSON.parse(document.getElementById('data')?.textContent ?? '');
@@ -17,7 +17,7 @@ const means = (code: string) => meaningOf.get(code);
 
 for (const figure of document.querySelectorAll<HTMLElement>('figure[data-timeline]')) {
   const timeline = timelines[Number(figure.dataset.timeline)];
-  if (timeline) steppable(figure, timeline, means);
+  if (timeline) makeSteppable(figure, timeline, means);
 }
 
 /** The diagram of a further failure is drawn only when its `<details>` is first opened. `data-later` is the index of its timeline. */
@@ -30,9 +30,9 @@ for (const details of document.querySelectorAll<HTMLDetailsElement>('details[dat
       if (!timeline || place === null) return;
       const figure = document.createElement('figure');
       figure.innerHTML = figureContent(timeline).markup;
-      place.innerHTML = html`${historyOf(timeline)}`.markup;
+      place.innerHTML = html`${callHistoryHtml(timeline)}`.markup;
       place.append(figure);
-      steppable(figure, timeline, means);
+      makeSteppable(figure, timeline, means);
     },
     { once: true },
   );

@@ -2,7 +2,7 @@
  * Adds filters to the table of all checks, in the browser: by outcome, by search text, and with the slowest first. `../page/checks-section.ts`
  * gives each row `data-outcome` and perhaps `data-ms`. The counts at the top of the page (`.tally a`) select an outcome too.
  */
-import { grouped } from '../../characters.ts';
+import { formatNumber } from '../../characters.ts';
 import { html } from '../markup.ts';
 
 export function filterable(section: HTMLElement): void {
@@ -15,7 +15,7 @@ export function filterable(section: HTMLElement): void {
   bar.className = 'controls';
   bar.innerHTML = html`<span class="filters" role="group" aria-label="Outcome">${['all', ...new Set(outcomes)].map(
     (each) =>
-      html`<button type="button" value="${each}" aria-pressed="${String(each === 'all')}">${each} <b>${grouped(countOf(each))}</b></button>`,
+      html`<button type="button" value="${each}" aria-pressed="${String(each === 'all')}">${each} <b>${formatNumber(countOf(each))}</b></button>`,
   )}</span><input type="search" placeholder="Search" aria-label="Search the overview">${
     rows.some(({ dataset }) => dataset.ms !== undefined) && html`<label><input type="checkbox"> slowest first</label>`
   }<output></output>`.markup;
@@ -32,7 +32,7 @@ export function filterable(section: HTMLElement): void {
     body.replaceChildren(...shown);
     for (const button of bar.querySelectorAll('button'))
       button.setAttribute('aria-pressed', String(button.value === chosen));
-    bar.querySelector('output')?.replaceChildren(`${grouped(shown.length)} of ${grouped(rows.length)}`);
+    bar.querySelector('output')?.replaceChildren(`${formatNumber(shown.length)} of ${formatNumber(rows.length)}`);
   };
   show();
   bar.addEventListener('input', show);

@@ -6,10 +6,10 @@
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import {
   causalPast,
-  eventsAtFirst,
+  eventStatePanel,
+  initiallyShownEvents,
   isStateless,
   type MeaningOf,
-  momentPanel,
   timelineFigure,
 } from '../figure/index.ts';
 import { controls } from './controls.ts';
@@ -29,7 +29,7 @@ const STEPS: Readonly<Record<string, number>> = {
 };
 
 /** `figure` must already hold the static diagram of this timeline, in an element of the class `view`. Each row names its event in `data-event`. */
-export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: MeaningOf): void {
+export function makeSteppable(figure: HTMLElement, timeline: Timeline, meaningOf: MeaningOf): void {
   const view = figure.querySelector<HTMLElement>('.view');
   if (view === null) return;
   const earlier = document.querySelectorAll('.panel').length;
@@ -38,7 +38,7 @@ export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: Me
   panel.setAttribute('aria-live', 'polite');
   panel.setAttribute('aria-label', `After the chosen event${earlier === 0 ? '' : ` of diagram ${earlier + 1}`}`);
   const bar = controls(timeline, { onStep: step, onChoice: choose });
-  let shown = eventsAtFirst(timeline);
+  let shown = initiallyShownEvents(timeline);
   let selected = timeline.witnesses.at(-1) ?? shown.at(-1) ?? 0;
   /** Events that a reader went to, and that would not be shown otherwise. */
   const visited = new Set<number>();
@@ -83,7 +83,7 @@ export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: Me
   function draw(): void {
     const { extent, words, hidden } = bar.chosen();
     const past = extent === 'past' ? causalPast(timeline, selected) : null;
-    const first = new Set(eventsAtFirst(timeline));
+    const first = new Set(initiallyShownEvents(timeline));
     shown = [...timeline.events.keys()].filter((index) => {
       const event = timeline.events[index];
       if (event === undefined || hidden.has(event.party)) return false;
@@ -113,7 +113,7 @@ export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: Me
     if (scrollsIntoView) row?.scrollIntoView({ block: 'nearest' });
     /** What a reader has opened stays open from event to event. */
     const open = [...panel.querySelectorAll('details[open] > summary')].map(headingOf);
-    panel.innerHTML = momentPanel(timeline, event, meaningOf).markup;
+    panel.innerHTML = eventStatePanel(timeline, event, meaningOf).markup;
     for (const summary of panel.querySelectorAll('details > summary'))
       if (open.includes(headingOf(summary))) summary.parentElement?.setAttribute('open', '');
   }

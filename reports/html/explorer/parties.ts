@@ -3,12 +3,12 @@
  * can take. Faults (`isMishap`) come last on a card.
  */
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
-import { momentAfter } from '../figure/index.ts';
-import { type HtmlPart, html, type Markup, name } from '../markup.ts';
+import { stateAfterEvent } from '../figure/index.ts';
+import { type HtmlPart, html, isolatedName, type Markup } from '../markup.ts';
 import { stepButton } from './step-button.ts';
 
 /** Describes a user-defined protocol. Its parties are listed here, because the timeline has a party only once that party has moved. */
-export interface OwnProtocol {
+export interface UserProtocolInfo {
   readonly parties: readonly string[];
   /** The state in which each participant begins. It is absent for a system, since each party of a system has a start event in the timeline. */
   readonly initial?: string;
@@ -19,7 +19,7 @@ const LOG = 'log';
 /** `suggested` is the step that begins the shortest path to a violation. */
 export function partyCards(
   place: ExploredPlace,
-  protocol: OwnProtocol | undefined,
+  protocol: UserProtocolInfo | undefined,
   linkForStep: (step: number) => string,
   suggested?: number,
 ): Markup {
@@ -46,7 +46,7 @@ export function partyCards(
     const coming = place.underway.find((each) => each.party === party)?.what ?? [];
     const pending = coming.length > 0 && html`<p class="hint">Pending: ${coming.join(', ')}</p>`;
     const buttons = buttonsWhere((owner) => owner === party);
-    return html`<div class="party${hasChanged && ' changed'}" role="group" aria-label="${party}" tabindex="-1"><h3>${name(party)}</h3>${state}${outage !== undefined && html`<p class="outage">${outage}</p>`}${pending}${buttons}</div>`;
+    return html`<div class="party${hasChanged && ' changed'}" role="group" aria-label="${party}" tabindex="-1"><h3>${isolatedName(party)}</h3>${state}${outage !== undefined && html`<p class="outage">${outage}</p>`}${pending}${buttons}</div>`;
   });
   const others = buttonsWhere((owner) => owner === undefined || !parties.includes(owner));
   const otherCard =
@@ -75,13 +75,13 @@ function outageOf({ timeline: { parties, events }, isLogDown }: ExploredPlace, p
 /** A party's state now, and before the last step. */
 function statesIn(
   { timeline }: ExploredPlace,
-  protocol: OwnProtocol | undefined,
+  protocol: UserProtocolInfo | undefined,
 ): (party: string) => { readonly now: string | undefined; readonly before: string | undefined } {
   const { parties, events } = timeline;
   const lastStep = events.at(-1)?.at ?? 0;
   const endOfStepBefore = events.findLastIndex(({ at }) => at < lastStep);
-  const now = momentAfter(timeline, events.length - 1).states;
-  const before = momentAfter(timeline, endOfStepBefore).states;
+  const now = stateAfterEvent(timeline, events.length - 1).states;
+  const before = stateAfterEvent(timeline, endOfStepBefore).states;
   return (party) => {
     const index = parties.findIndex((each) => each.name === party);
     const initial = party === LOG ? 'EMPTY' : protocol?.initial;

@@ -1,6 +1,6 @@
 /** Pairs the calls in a timeline with their replies, so that a diagram can draw the way back and the time between. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { earlier } from '../../../properties/results/timeline-steps.ts';
+import { causeIfEarlier } from '../../../properties/results/timeline-steps.ts';
 
 export interface TimelineReply {
   /** The index of the party that made the call. */
@@ -18,7 +18,7 @@ export interface Access {
 /** Returns undefined unless the event at `index` answers a call of another party. That call is the event's `cause`. */
 export function replyOf({ events }: Timeline, index: number): TimelineReply | undefined {
   const event = events[index];
-  const call = events[earlier(index, event?.cause) ?? -1];
+  const call = events[causeIfEarlier(index, event?.cause) ?? -1];
   if (event?.reply === undefined || call === undefined || call.party === event.party) return undefined;
   return { to: call.party, isLost: event.reply === 'lost' };
 }
@@ -32,13 +32,13 @@ export function replyOf({ events }: Timeline, index: number): TimelineReply | un
  *
  * A call is an event of the kind `log` that has no `with` yet. An access that is a single event is not listed.
  */
-export function accessesOf({ events, parties }: Timeline): readonly Access[] {
+export function logAccessSpans({ events, parties }: Timeline): readonly Access[] {
   return events.flatMap(({ party, cause, with: logParty }, to): readonly Access[] => {
     if (parties[logParty ?? -1]?.role !== 'log') return [];
-    const causeOfAnswer = earlier(to, cause) ?? -1;
+    const causeOfAnswer = causeIfEarlier(to, cause) ?? -1;
     const from =
       events[causeOfAnswer]?.party === logParty
-        ? (earlier(causeOfAnswer, events[causeOfAnswer]?.cause) ?? -1)
+        ? (causeIfEarlier(causeOfAnswer, events[causeOfAnswer]?.cause) ?? -1)
         : causeOfAnswer;
     const call = events[from];
     return call?.party === party && call.kind === 'log' && call.with === undefined ? [{ party, from, to }] : [];

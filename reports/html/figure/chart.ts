@@ -3,10 +3,10 @@
  * and the transitions that it did not take.
  */
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
-import { earlier } from '../../../properties/results/timeline-steps.ts';
-import { grouped } from '../../characters.ts';
-import { type HtmlPart, html, type Markup, name } from '../markup.ts';
-import { whenOf } from './line.ts';
+import { causeIfEarlier } from '../../../properties/results/timeline-steps.ts';
+import { formatNumber } from '../../characters.ts';
+import { type HtmlPart, html, isolatedName, type Markup } from '../markup.ts';
+import { eventTimeText } from './line.ts';
 
 /** One visit of the party to a state. */
 interface StateVisit {
@@ -29,15 +29,16 @@ export function chartOf(timeline: Timeline, party: number): HtmlPart {
   if (visits.length < 2) return undefined;
   const shown = visits.slice(-MOST_STATES);
   const transitions = chart === undefined ? [] : transitionsOf(charts[chart]);
-  return html`<details class="chart"><summary>The states of ${name(who)}, and the way it took</summary>
-${visits.length > shown.length && html`<p class="hint">Without the first ${grouped(visits.length - shown.length)} changes.</p>`}<ol>${shown.map(
+  return html`<details class="chart"><summary>The states of ${isolatedName(who)}, and the way it took</summary>
+${visits.length > shown.length && html`<p class="hint">Without the first ${formatNumber(visits.length - shown.length)} changes.</p>`}<ol>${shown.map(
     ({ state, event, index }, place): Markup => {
       const next = shown[place + 1]?.state;
       /** `parting` is the event at which this draft goes wrong. A correct draft would go to `instead.state` there. */
       const correctState = shown[place + 1]?.index === parting?.event ? parting?.instead?.state : undefined;
       const notTaken = transitions.filter(({ from, to }) => from === state && to !== next && to !== correctState);
       return html`<li class="stay${witnesses.includes(index) && ' witness'}">${
-        place > 0 && html`<p class="by">${reasonOf(timeline, index)} <small>${whenOf(timeline, event)}</small></p>`
+        place > 0 &&
+        html`<p class="by">${reasonOf(timeline, index)} <small>${eventTimeText(timeline, event)}</small></p>`
       }<b>${state}</b>${
         (correctState !== undefined || notTaken.length > 0) &&
         html`<ul aria-label="Other ways">${correctState !== undefined && html`<li><strong>right would be → ${correctState}</strong></li>`}${notTaken.map(({ to, by }) => html`<li>${by} <span>→ ${to}</span></li>`)}</ul>`
@@ -49,7 +50,7 @@ ${visits.length > shown.length && html`<p class="hint">Without the first ${group
 /** The text of the event. If an event of the same party has caused it, the text of that cause comes first. */
 function reasonOf({ events }: Timeline, index: number): string {
   const event = events[index];
-  const cause = events[earlier(index, event?.cause) ?? -1];
+  const cause = events[causeIfEarlier(index, event?.cause) ?? -1];
   const seen = cause !== undefined && cause.party === event?.party ? `${cause.text} → ` : '';
   return `${seen}${event?.text ?? ''}`;
 }

@@ -5,10 +5,10 @@
  */
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { mainEvents, stepNumbers } from '../../../properties/results/timeline-steps.ts';
-import { grouped } from '../../characters.ts';
-import { type HtmlPart, html, type Markup, name } from '../markup.ts';
+import { formatNumber } from '../../characters.ts';
+import { type HtmlPart, html, isolatedName, type Markup } from '../markup.ts';
 import { type Layout, layoutOf, type RowExchange } from './layout.ts';
-import { lineOf } from './line.ts';
+import { eventDescription } from './line.ts';
 
 const ROWS_PER_CHUNK = 50;
 const VERDICTS_SHOWN = 4;
@@ -40,9 +40,9 @@ export function timelineFigure(
   const names = lanes.map((party) => timeline.parties[party]?.name ?? '');
   const longest = names.reduce((max, each) => Math.max(max, each.length), MIN_LANE);
   const numbers = stepNumbers(timeline);
-  return html`<div class="diagram${lanes.length * longest > ROOM_FOR_NAMES && ' many'}" style="--lanes:${Math.max(1, lanes.length)};--name:${longest};--digits:${timeline.clock === 'ms' ? Math.max(3, grouped(timeline.events.at(-1)?.at ?? 0).length) : 0}">
+  return html`<div class="diagram${lanes.length * longest > ROOM_FOR_NAMES && ' many'}" style="--lanes:${Math.max(1, lanes.length)};--name:${longest};--digits:${timeline.clock === 'ms' ? Math.max(3, formatNumber(timeline.events.at(-1)?.at ?? 0).length) : 0}">
 <div class="heads"><span class="clock">${timeline.clock === 'ms' && 'ms'}</span><div>${names.map(
-    (each) => html`<span>${name(each)}</span>`,
+    (each) => html`<span>${isolatedName(each)}</span>`,
   )}</div></div>
 ${chunkStarts.map((from) => chunk(timeline, layout, from, numbers, selected))}</div>`;
 }
@@ -173,11 +173,11 @@ function item(
   ]
     .filter(Boolean)
     .join(' ');
-  return html`<li data-event="${index}"${kind !== '' && html` class="${kind}"`}${isSelected && { markup: ' aria-current="step"' }}><i${isSameTime && { markup: ' class="same"' }}>${timeline.clock === 'ms' && grouped(event.at)}</i><svg aria-hidden="true">${drawing}</svg><p>${stepMark(number, witness >= 0)}<span>${lineOf(timeline, event)}${violatedPropertiesNote(timeline, event)}${isLast && html` <mark>this draft fails from here on</mark>`}</span></p></li>`;
+  return html`<li data-event="${index}"${kind !== '' && html` class="${kind}"`}${isSelected && { markup: ' aria-current="step"' }}><i${isSameTime && { markup: ' class="same"' }}>${timeline.clock === 'ms' && formatNumber(event.at)}</i><svg aria-hidden="true">${drawing}</svg><p>${stepNumberBadge(number, witness >= 0)}<span>${eventDescription(timeline, event)}${violatedPropertiesNote(timeline, event)}${isLast && html` <mark>this draft fails from here on</mark>`}</span></p></li>`;
 }
 
 /** The number of a step, as every format gives it. An event that is no step has an empty place. */
-export const stepMark = (number: number | undefined, isMarked: boolean): Markup =>
+export const stepNumberBadge = (number: number | undefined, isMarked: boolean): Markup =>
   number === undefined
     ? html`<span class="number"></span>`
     : html`<span class="number${isMarked && ' marked'}" role="img" aria-label="step ${number}:">${number}</span> `;

@@ -4,18 +4,18 @@
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
-import { counted } from '../../characters.ts';
-import { type HtmlPart, html, name } from '../markup.ts';
-import { type Access, accessesOf } from './calls.ts';
-import { share, stepMark } from './figure.ts';
+import { countWithNoun } from '../../characters.ts';
+import { type HtmlPart, html, isolatedName } from '../markup.ts';
+import { type Access, logAccessSpans } from './calls.ts';
+import { share, stepNumberBadge } from './figure.ts';
 
 const MAX_CALLS = 48;
 
 /** Nothing unless the timeline consists of calls to a log, and two of them overlap. */
-export function historyOf(timeline: Timeline): HtmlPart {
+export function callHistoryHtml(timeline: Timeline): HtmlPart {
   const { events, parties, witnesses } = timeline;
   if (events.some(({ kind }) => kind === 'message' || kind === 'effect')) return undefined;
-  const all = accessesOf(timeline).toSorted((a, b) => a.from - b.from);
+  const all = logAccessSpans(timeline).toSorted((a, b) => a.from - b.from);
   if (!all.some((call, index) => call.from < (all[index - 1]?.to ?? 0))) return undefined;
   const calls = nearWitnesses(all, witnesses);
   const start = calls[0]?.from ?? 0;
@@ -25,11 +25,12 @@ export function historyOf(timeline: Timeline): HtmlPart {
     const { text: answer, wrote } = events[to] ?? {};
     const kind = wrote === undefined ? 'bar' : wrote === 'COMMIT' ? 'bar commit' : 'bar abort';
     const isMarked = witnesses.includes(to);
-    return html`<li${isMarked && { markup: ' class="witness"' }}><b>${name(parties[party]?.name ?? '')}</b><span class="track"><i class="${kind}" style="margin-left:${share(from - start, length)};width:${share(to + 1 - from, length)}"></i></span><span>${stepMark(numbers.get(to), isMarked)}${answer}</span></li>`;
+    return html`<li${isMarked && { markup: ' class="witness"' }}><b>${isolatedName(parties[party]?.name ?? '')}</b><span class="track"><i class="${kind}" style="margin-left:${share(from - start, length)};width:${share(to + 1 - from, length)}"></i></span><span>${stepNumberBadge(numbers.get(to), isMarked)}${answer}</span></li>`;
   });
   return html`<div class="history"><h3>Calls to the log</h3>
 <p class="hint">Each bar runs from a call to its answer, in the order in which they were seen. Filled bars are writes that won.${
-    calls.length < all.length && ` Left out: ${counted(all.length - calls.length, 'call')} further from the violation.`
+    calls.length < all.length &&
+    ` Left out: ${countWithNoun(all.length - calls.length, 'call')} further from the violation.`
   }</p><ul>${rows}</ul></div>`;
 }
 

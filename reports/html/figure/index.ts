@@ -2,10 +2,10 @@
 
 export { mainEvents } from '../../../properties/results/timeline-steps.ts';
 export { figureContent } from './content.ts';
-export { stepMark, timelineFigure } from './figure.ts';
-export { historyOf } from './history.ts';
-export { lineOf } from './line.ts';
-export { momentAfter } from './moment.ts';
-export { isStateless, type MeaningOf, momentPanel, VERDICT_MARKS } from './panel.ts';
-export { causalPast, eventsAtFirst } from './shown.ts';
-export { withStateWords } from './state-words.ts';
+export { stepNumberBadge, timelineFigure } from './figure.ts';
+export { callHistoryHtml } from './history.ts';
+export { eventDescription } from './line.ts';
+export { stateAfterEvent } from './moment.ts';
+export { eventStatePanel, isStateless, type MeaningOf, VERDICT_MARKS } from './panel.ts';
+export { causalPast, initiallyShownEvents } from './shown.ts';
+export { withReadableStateNames } from './state-words.ts';

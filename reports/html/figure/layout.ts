@@ -9,8 +9,8 @@
  */
 
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
-import { earlier } from '../../../properties/results/timeline-steps.ts';
-import { accessesOf, replyOf } from './calls.ts';
+import { causeIfEarlier } from '../../../properties/results/timeline-steps.ts';
+import { logAccessSpans, replyOf } from './calls.ts';
 
 interface Place {
   readonly row: number;
@@ -91,13 +91,13 @@ export function layoutOf(
 
     // Follow the causes back to the nearest event that is shown. That event is the origin of the arrow.
     const skippedParties: (number | undefined)[] = [];
-    let cause = earlier(index, event.cause);
+    let cause = causeIfEarlier(index, event.cause);
     /** The message may have arrived with an earlier event of the same party, which is not shown. */
     let { message } = event;
     while (cause !== undefined && !rowOf.has(cause)) {
       if (events[cause]?.party === event.party) message = events[cause]?.message ?? message;
       skippedParties.push(events[cause]?.party);
-      cause = earlier(cause, events[cause]?.cause);
+      cause = causeIfEarlier(cause, events[cause]?.cause);
     }
     const origin = cause === undefined ? undefined : events[cause];
     const reply = replyOf(timeline, index);
@@ -127,7 +127,7 @@ export function layoutOf(
 
   // A call that has an `until` keeps the called party busy up to the event with that index.
   const calls = events.flatMap(({ with: party = -1, until: to = 0 }, from) => (to > from ? [{ party, from, to }] : []));
-  const bars = [...accessesOf(timeline), ...calls].flatMap(({ party, from, to }): readonly Bar[] => {
+  const bars = [...logAccessSpans(timeline), ...calls].flatMap(({ party, from, to }): readonly Bar[] => {
     const [lane, end] = [laneOf.get(party), rowOf.get(to)];
     if (lane === undefined || end === undefined) return [];
     let first = end;

@@ -6,18 +6,18 @@
 import { aroundParty } from '../../../properties/results/step-grammar.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { placeOf } from '../../../properties/results/timeline-steps.ts';
-import { grouped } from '../../characters.ts';
-import { type HtmlPart, html, type Markup, name } from '../markup.ts';
+import { formatNumber } from '../../characters.ts';
+import { type HtmlPart, html, isolatedName, type Markup } from '../markup.ts';
 
 /** A text that begins with the party's name does not get that name twice. `aroundParty` gives the words before and after the name. */
-export function lineOf({ parties }: Timeline, event: TimelineEvent): Markup {
+export function eventDescription({ parties }: Timeline, event: TimelineEvent): Markup {
   const { party, text, form, isOfAll, sender, source } = event;
   if (isOfAll === true) return html`${text}`;
-  if (sender !== undefined) return html`<b>${name(sender)}</b> ${source && `${placeOf(source)} `}${text}`;
+  if (sender !== undefined) return html`<b>${isolatedName(sender)}</b> ${source && `${placeOf(source)} `}${text}`;
   const who = parties[party]?.name ?? '';
   const did = text.startsWith(`${who} `) ? text.slice(who.length + 1) : text;
   const [before, after] = aroundParty(form);
-  return html`${before}<b>${name(who)}</b>${after}${withKey(did)}`;
+  return html`${before}<b>${isolatedName(who)}</b>${after}${withKey(did)}`;
 }
 
 /** An idempotency key stands out, so that two of them are easy to compare. */
@@ -27,5 +27,5 @@ function withKey(text: string): HtmlPart {
 }
 
 /** Undefined if the run has no clock. */
-export const whenOf = ({ clock }: Timeline, { at }: TimelineEvent): string | undefined =>
-  clock === 'ms' ? `at ${grouped(at)} ms` : undefined;
+export const eventTimeText = ({ clock }: Timeline, { at }: TimelineEvent): string | undefined =>
+  clock === 'ms' ? `at ${formatNumber(at)} ms` : undefined;

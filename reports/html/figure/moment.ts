@@ -12,7 +12,7 @@ export interface Moment {
   readonly verdicts: readonly PropertyVerdict[];
 }
 
-export function momentAfter({ parties, properties, events }: Timeline, event: number): Moment {
+export function stateAfterEvent({ parties, properties, events }: Timeline, event: number): Moment {
   const states: (string | undefined)[] = parties.map(() => undefined);
   const verdicts: PropertyVerdict[] = properties.map(() => 'not exercised');
   for (const each of events.slice(0, event + 1)) {

@@ -3,12 +3,12 @@
  * after that event. What the event has changed is highlighted. `../browser/steppable.ts` handles the button with `data-go`.
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { earlier, stepNumbers } from '../../../properties/results/timeline-steps.ts';
+import { causeIfEarlier, stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
-import { grouped } from '../../characters.ts';
-import { type HtmlPart, html, type Markup, name } from '../markup.ts';
-import { lineOf, whenOf } from './line.ts';
-import { momentAfter } from './moment.ts';
+import { formatNumber } from '../../characters.ts';
+import { type HtmlPart, html, isolatedName, type Markup } from '../markup.ts';
+import { eventDescription, eventTimeText } from './line.ts';
+import { stateAfterEvent } from './moment.ts';
 
 export const VERDICT_MARKS: Readonly<Record<PropertyVerdict, string>> = {
   violated: '✗',
@@ -24,12 +24,12 @@ export type MeaningOf = (code: string) => string | undefined;
 export const isStateless = ({ properties, events }: Timeline): boolean =>
   properties.length === 0 && events.every(({ states }) => states === undefined);
 
-export function momentPanel(timeline: Timeline, event: number, meaningOf: MeaningOf): Markup {
+export function eventStatePanel(timeline: Timeline, event: number, meaningOf: MeaningOf): Markup {
   const { parties, events } = timeline;
   const now = events[event];
   if (now === undefined) return html``;
-  const { states, verdicts } = momentAfter(timeline, event);
-  const cause = earlier(event, now.cause);
+  const { states, verdicts } = stateAfterEvent(timeline, event);
+  const cause = causeIfEarlier(event, now.cause);
   const number = stepNumbers(timeline).get(event);
   const moved = new Set((now.states ?? []).map(([party]) => party));
   const changed = new Set((now.verdicts ?? []).map(([property]) => property));
@@ -37,8 +37,8 @@ export function momentPanel(timeline: Timeline, event: number, meaningOf: Meanin
     const state = states[index];
     return state === undefined ? [] : [{ party: party.name, state, isNew: moved.has(index) }];
   });
-  return html`<p class="when">${number === undefined ? 'An event between steps' : `Step ${grouped(number)}`} ${whenOf(timeline, now)}</p>
-<p class="now">${lineOf(timeline, now)}</p>
+  return html`<p class="when">${number === undefined ? 'An event between steps' : `Step ${formatNumber(number)}`} ${eventTimeText(timeline, now)}</p>
+<p class="now">${eventDescription(timeline, now)}</p>
 ${
   cause !== undefined &&
   !isStateless(timeline) &&
@@ -46,7 +46,8 @@ ${
 }${
   rows.length > 0 &&
   html`<h3>States after it</h3><dl class="states">${rows.map(
-    ({ party, state, isNew }) => html`<dt>${name(party)}</dt><dd${isNew && { markup: ' class="new"' }}>${state}</dd>`,
+    ({ party, state, isNew }) =>
+      html`<dt>${isolatedName(party)}</dt><dd${isNew && { markup: ' class="new"' }}>${state}</dd>`,
   )}</dl>`
 }${verdictsSoFar(timeline, verdicts, changed, meaningOf)}`;
 }
@@ -76,6 +77,6 @@ function verdictsSoFar(
     )}</ul>`;
     return verdict === 'violated'
       ? html`<h3>${words}</h3>${list}`
-      : html`<details><summary>${words}: ${grouped(withVerdict.length)}</summary>${list}</details>`;
+      : html`<details><summary>${words}: ${formatNumber(withVerdict.length)}</summary>${list}</details>`;
   });
 }

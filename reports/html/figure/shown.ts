@@ -4,7 +4,7 @@
  */
 
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { earlier, mainEvents } from '../../../properties/results/timeline-steps.ts';
+import { causeIfEarlier, mainEvents } from '../../../properties/results/timeline-steps.ts';
 
 const MOST_AT_FIRST = 100;
 const FEW = 8;
@@ -13,7 +13,7 @@ const FEW = 8;
  * What a diagram shows before a reader chooses: the main events and the calls to a provider. Of a long run these are the
  * last ones up to the end of the violation; of a run with hardly any, also others that led there.
  */
-export function eventsAtFirst(timeline: Timeline): readonly number[] {
+export function initiallyShownEvents(timeline: Timeline): readonly number[] {
   const { parties, events, witnesses, noReturn } = timeline;
   const marked = [...witnesses, ...(noReturn !== undefined && 'event' in noReturn ? [noReturn.event] : [])];
   const end = marked.length === 0 ? events.length - 1 : Math.max(...marked);
@@ -42,7 +42,7 @@ export function causalPast({ events }: Timeline, event: number): ReadonlySet<num
     past.add(index);
     parties.add(each.party);
     if (each.with !== undefined) parties.add(each.with);
-    const cause = earlier(index, each.cause);
+    const cause = causeIfEarlier(index, each.cause);
     if (cause !== undefined) past.add(cause);
   }
   return past;

@@ -18,7 +18,7 @@ const SYMBOLS: Readonly<Record<TimelineEvent['kind'] | 'asked', string>> = {
   other: '<circle r="3"/>',
 };
 
-export const SIGN_WORDS: Readonly<Record<TimelineEvent['kind'], string>> = {
+export const EVENT_KIND_LABELS: Readonly<Record<TimelineEvent['kind'], string>> = {
   message: 'message',
   log: 'access to the log',
   timer: 'timer',
@@ -31,7 +31,7 @@ export const SIGN_WORDS: Readonly<Record<TimelineEvent['kind'], string>> = {
 };
 
 /** Once in each document, before the first diagram. */
-export const signs = (): Markup => ({
+export const eventSymbolDefinitions = (): Markup => ({
   markup: `<svg class="signs" width="0" height="0" aria-hidden="true"><defs><marker id="tip" viewBox="0 0 8 8" refX="12" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 1L7 4L0 7Z"/></marker>${Object.entries(
     SYMBOLS,
   )
@@ -47,7 +47,7 @@ const LINES = [
 export const legend = (kinds: readonly TimelineEvent['kind'][], drawing: Markup): Markup =>
   html`<ul class="legend">${kinds.map(
     (kind) =>
-      html`<li><svg aria-hidden="true" width="14" height="14"><use href="#sign-${kind}" x="7" y="7"/></svg>${SIGN_WORDS[kind]}</li>`,
+      html`<li><svg aria-hidden="true" width="14" height="14"><use href="#sign-${kind}" x="7" y="7"/></svg>${EVENT_KIND_LABELS[kind]}</li>`,
   )}${LINES.flatMap(([kind, words]) =>
     drawing.markup.includes(`<line class="${kind}`)
       ? html`<li><svg aria-hidden="true" width="22" height="14"><line class="${kind}" x1="0" y1="7" x2="22" y2="7"/></svg>${words}</li>`

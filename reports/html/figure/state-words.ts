@@ -45,7 +45,7 @@ function eventWords(label: string): string {
 }
 
 /** A timeline without charts comes from a trace or a real program, whose names for states are kept. */
-export function withStateWords(timeline: Timeline): Timeline {
+export function withReadableStateNames(timeline: Timeline): Timeline {
   const { events, charts, parting } = timeline;
   if (charts.length === 0 || charts.some(({ role }) => ROLES_OF_USER_PROTOCOLS.includes(role))) return timeline;
   /** `parting.instead` is what a correct draft does at the event where this draft goes wrong. It names a state too. */

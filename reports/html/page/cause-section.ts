@@ -2,13 +2,13 @@
  * Renders the section of a page for one *cause*, which is a group of failures that one fix repairs. Its `example` is shown in full, with the
  * explanation and the diagram. The `others` follow as folded items.
  */
-import { counted, grouped } from '../../characters.ts';
+import { countWithNoun, formatNumber } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
 import type { MeaningOf } from '../figure/index.ts';
-import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
+import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '../markup.ts';
 import { evidenceBody, evidenceDetails } from './evidence.ts';
-import { story } from './story.ts';
+import { explanationHtml } from './explanation.ts';
 
 /** The line above a section's heading, by the suite of the failed check. Without it, a heading that quotes a rule would read as if the rule held. */
 const WHAT: Readonly<Record<Check['suite'], string>> = {
@@ -38,9 +38,9 @@ export function causeSection({ example, others }: Cause, position: Position, mea
   const { check, evidence, explanation } = example;
   const names = [...new Set([example, ...others].map((each) => each.check.name))];
   return html`<section class="cause" id="cause-${number}">
-<p class="kicker">${of > 1 && `${grouped(number)} of ${grouped(of)}: `}${WHAT[check.suite]}${names.length > 1 && `, and ${counted(names.length - 1, 'more check')} with it`}${namesRun && html`, in ${name(check.subject)}`}</p>
-<h2>${prose(explanation.harm)} <span class="label">${name(explanation.rules.join(', '))}</span></h2>
-${story(explanation, evidence.timeline, evidence.timeline !== undefined)}
+<p class="kicker">${of > 1 && `${formatNumber(number)} of ${formatNumber(of)}: `}${WHAT[check.suite]}${names.length > 1 && `, and ${countWithNoun(names.length - 1, 'more check')} with it`}${namesRun && html`, in ${isolatedName(check.subject)}`}</p>
+<h2>${inlineMarkdown(explanation.harm)} <span class="label">${isolatedName(explanation.rules.join(', '))}</span></h2>
+${explanationHtml(explanation, evidence.timeline, evidence.timeline !== undefined)}
 ${evidenceBody(evidence, first)}${brokenRules(explanation.rules, meaningOf)}${
   others.length > 0 &&
   html`<h3>With the same cause</h3>
@@ -58,7 +58,7 @@ function brokenRules(rules: readonly string[], meaningOf: MeaningOf): HtmlPart {
   return (
     known.length > 0 &&
     html`<details><summary>What the broken rules demand</summary><dl class="fields">${known.map(
-      (rule) => html`<div><dt>${rule}</dt><dd>${prose(meaningOf(rule))}</dd></div>`,
+      (rule) => html`<div><dt>${rule}</dt><dd>${inlineMarkdown(meaningOf(rule))}</dd></div>`,
     )}</dl></details>`
   );
 }

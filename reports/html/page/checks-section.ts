@@ -2,12 +2,18 @@
  * Renders the table of all checks of a run, failures first, with the outcome and the duration of each. `../browser/overview.ts` adds filters,
  * and reads `data-outcome` and `data-ms` of the rows. The links to failures must agree with the ids in `cause-section.ts`.
  */
-import { grouped } from '../../characters.ts';
+import { formatNumber } from '../../characters.ts';
 import type { Check } from '../../check.ts';
-import { type Cause, type CheckOutcome, countedChecks, inCauseOrder, outcomeOf } from '../../explanation/index.ts';
+import {
+  type Cause,
+  type CheckOutcome,
+  inCauseOrder,
+  outcomeOf,
+  withoutSummaryClauses,
+} from '../../explanation/index.ts';
 import type { MeaningOf } from '../figure/index.ts';
-import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
-import { durationText, LOOKS } from './outcomes.ts';
+import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '../markup.ts';
+import { durationText, OUTCOME_STYLES } from './outcomes.ts';
 
 interface Context {
   readonly causes: readonly Cause[];
@@ -21,7 +27,7 @@ interface Context {
 const ORDER: readonly CheckOutcome[] = ['failed', 'error', 'not judged', 'passed', 'skipped'];
 
 export function checksSection(all: readonly Check[], { causes, meaningOf, runs, durations }: Context): Markup {
-  const checks = inCauseOrder(countedChecks(all)).toSorted(
+  const checks = inCauseOrder(withoutSummaryClauses(all)).toSorted(
     (a, b) => ORDER.indexOf(outcomeOf(a)) - ORDER.indexOf(outcomeOf(b)),
   );
   const msOf = (check: Check): number | undefined => (check.suite === 'cases' ? durations.get(check.name) : undefined);
@@ -29,21 +35,21 @@ export function checksSection(all: readonly Check[], { causes, meaningOf, runs, 
   const hasSubjects = new Set(checks.flatMap(({ suite, subject }) => (suite === 'run' ? [] : [subject]))).size > 1;
   const rows = checks.map((check) => {
     const outcome = outcomeOf(check);
-    const { kind, mark } = LOOKS[outcome];
+    const { kind, mark } = OUTCOME_STYLES[outcome];
     const [code = ''] = check.name.split(' ', 1);
     const meaning = check.suite === 'mutations' ? undefined : meaningOf(code);
     const isOfRuns = check.suite === 'properties' && check.verdict === 'violated' && runs !== undefined;
-    const found = html`${outcome === 'skipped' && check.verdict === 'violated' && 'not required, and violated: '}${prose(check.why.replace(/^not judged: /, ''))}${isOfRuns && ` of ${grouped(runs)}`}`;
+    const found = html`${outcome === 'skipped' && check.verdict === 'violated' && 'not required, and violated: '}${inlineMarkdown(check.why.replace(/^not judged: /, ''))}${isOfRuns && ` of ${formatNumber(runs)}`}`;
     const ms = msOf(check);
-    const lead = harmLink(check, causes) ?? prose(meaning);
-    return html`<tr data-outcome="${outcome}"${ms !== undefined && html` data-ms="${ms}"`}><td class="verdict ${kind}"><span aria-hidden="true">${mark}</span> ${outcome}</td><td>${name(check.name)}${
-      hasSubjects && html` <small>${name(check.subject)}</small>`
+    const lead = harmLink(check, causes) ?? inlineMarkdown(meaning);
+    return html`<tr data-outcome="${outcome}"${ms !== undefined && html` data-ms="${ms}"`}><td class="verdict ${kind}"><span aria-hidden="true">${mark}</span> ${outcome}</td><td>${isolatedName(check.name)}${
+      hasSubjects && html` <small>${isolatedName(check.subject)}</small>`
     }</td><td>${lead ?? found}${
       lead !== undefined && check.suite !== 'cases' && html` <small>${found}</small>`
     }</td>${longest >= 0 && timeCell(ms, longest)}</tr>`;
   });
   const noun = checks.some(({ suite }) => suite === 'cases') ? 'case' : 'check';
-  return html`<section id="checks"><h2>All ${noun}s <small>${grouped(checks.length)}</small></h2>
+  return html`<section id="checks"><h2>All ${noun}s <small>${formatNumber(checks.length)}</small></h2>
 <div class="scroll" tabindex="0" role="group" aria-label="All ${noun}s"><table><thead><tr><th>outcome</th><th>${noun}</th><th>what was found</th>${
     longest >= 0 && html`<th class="time">time</th>`
   }</tr></thead><tbody>${rows}</tbody></table></div></section>`;
@@ -55,7 +61,7 @@ function harmLink(check: Check, causes: readonly Cause[]): HtmlPart {
     const place = [example, ...others].findIndex((each) => each.check === check);
     const failure = place === 0 ? example : others[place - 1];
     if (failure !== undefined)
-      return html`<a href="#cause-${index + 1}${place > 0 && `-${place}`}">${prose(failure.explanation.harm)}</a>`;
+      return html`<a href="#cause-${index + 1}${place > 0 && `-${place}`}">${inlineMarkdown(failure.explanation.harm)}</a>`;
   }
   return undefined;
 }

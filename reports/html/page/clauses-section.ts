@@ -2,11 +2,11 @@
  * Renders the table of the clauses that a run has tested, with the broken ones first. Beside each clause stand its checkers: the properties or lint
  * rules that check it, each with its verdict. A checker with an empty name is the clause's own check.
  */
-import { counted, grouped } from '../../characters.ts';
+import { countWithNoun, formatNumber } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
 import { type MeaningOf, VERDICT_MARKS } from '../figure/index.ts';
-import { html, type Markup, prose } from '../markup.ts';
+import { html, inlineMarkdown, type Markup } from '../markup.ts';
 
 /** Looks up the texts of the specification, of which a record stores only the ids. */
 export interface DraftTexts {
@@ -69,7 +69,8 @@ export function clausesSection(
   const failures = causes.flatMap(({ example, others }) => [example, ...others]);
   const first = new Set(failures.map(({ evidence }) => evidence.clauses[0]));
   const broken = rows.filter(
-    ({ clause, checkers }) => first.has(clause) || checkers.some((each) => each.name === '' && each.verdict === 'violated'),
+    ({ clause, checkers }) =>
+      first.has(clause) || checkers.some((each) => each.name === '' && each.verdict === 'violated'),
   );
   const rest = rows.filter((row) => !broken.includes(row));
   const kind = (broken.length > 0 ? broken : rows).every(({ clause }) => OF_A_DRAFT.test(clause))
@@ -78,13 +79,13 @@ export function clausesSection(
   const table = (some: readonly Row[]) =>
     html`<table><thead><tr><th>clause</th><th>what it says</th><th>judged by</th></tr></thead><tbody>${some.map(
       ({ clause, checkers }) =>
-        html`<tr><th>${clause}</th><td>${prose(meaningOf(clause))}</td><td>${checkers.map((checker) => verdictOf(checker, inDoubt.has(checker.name || clause)))}</td></tr>`,
+        html`<tr><th>${clause}</th><td>${inlineMarkdown(meaningOf(clause))}</td><td>${checkers.map((checker) => verdictOf(checker, inDoubt.has(checker.name || clause)))}</td></tr>`,
     )}</tbody></table>`;
-  return html`<section id="clauses"><h2>${broken.length > 0 ? `${kind} that are broken` : kind} <small>${grouped(broken.length || rows.length)}</small></h2>
+  return html`<section id="clauses"><h2>${broken.length > 0 ? `${kind} that are broken` : kind} <small>${formatNumber(broken.length || rows.length)}</small></h2>
 ${broken.length > 0 && table(broken)}${
   rest.length > 0 &&
   html`<details${broken.length === 0 && { markup: ' open' }}><summary>${
-    broken.length > 0 ? `${counted(rest.length, 'more clause')} that this run judged` : 'What judges each'
+    broken.length > 0 ? `${countWithNoun(rest.length, 'more clause')} that this run judged` : 'What judges each'
   }</summary><p class="hint">A check that fails can judge several clauses, and not each of them needs to be broken.</p>${table(rest)}</details>`
 }</section>`;
 }

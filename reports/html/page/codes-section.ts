@@ -3,7 +3,7 @@
  * that occur in the page.
  */
 import type { MeaningOf } from '../figure/index.ts';
-import { html, type Markup, prose } from '../markup.ts';
+import { html, inlineMarkdown, type Markup } from '../markup.ts';
 
 const CODE = /\b(?:EF-\d{3}|AMB-\d+|M-\d+[a-z]?)\b/g;
 
@@ -21,7 +21,7 @@ const TERMS: Readonly<Record<string, string>> = {
 };
 
 /** Takes the rendered main part of the page, and searches its text for terms and ids. */
-export function codesSection({ markup }: Markup, meaningOf: MeaningOf): Markup {
+export function idGlossarySection({ markup }: Markup, meaningOf: MeaningOf): Markup {
   const text = markup.replaceAll(/<[^>]*>/g, ' ');
   const terms = Object.entries(TERMS).filter(([term]) => new RegExp(`\\b${term}\\b`).test(text));
   const codes = [...new Set(text.match(CODE))].sort().flatMap((code) => {
@@ -30,6 +30,6 @@ export function codesSection({ markup }: Markup, meaningOf: MeaningOf): Markup {
   });
   if (terms.length + codes.length === 0) return html``;
   return html`<section id="codes"><h2>Terms and codes on this page</h2><dl class="meanings">${[...terms, ...codes].map(
-    ([code, meaning]) => html`<div><dt>${code}</dt><dd>${prose(meaning)}</dd></div>`,
+    ([code, meaning]) => html`<div><dt>${code}</dt><dd>${inlineMarkdown(meaning)}</dd></div>`,
   )}</dl></section>`;
 }

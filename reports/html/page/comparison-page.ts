@@ -5,17 +5,23 @@
 
 import type { Evidence } from '../../check.ts';
 import type { Conclusion } from '../../checks.ts';
-import { type Block, type ComparisonReport, runLead, runTable, type TableBlock } from '../../comparison-report.ts';
+import {
+  type Block,
+  type ComparisonReport,
+  runIntroduction,
+  runTable,
+  type TableBlock,
+} from '../../comparison-report.ts';
 import { remarksOfRun } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
 import { TRANSITION_HEADINGS, transitionRow } from '../../text/change-notes.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import type { MeaningOf } from '../figure/index.ts';
-import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
-import { codesSection } from './codes-section.ts';
+import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '../markup.ts';
+import { idGlossarySection } from './codes-section.ts';
 import { drawnTimeline, timelineBody } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
-import { remarksPart } from './remarks.ts';
+import { remarksHtml } from './remarks.ts';
 
 const MARKS: Readonly<Record<Conclusion, string>> = { held: '✓', violated: '✗', inconclusive: '!' };
 const CLASS_OF_VERDICT: ReadonlyMap<string, string> = new Map([
@@ -43,13 +49,13 @@ function tableOf({ headings, rows }: Omit<TableBlock, 'kind'>, divergesAt = rows
 
 /** `index`: the place of its timeline in the page's data. */
 const runOf = (evidence: Evidence, index: number): Markup =>
-  html`<p>${prose(runLead(evidence))}</p>${tableOf(runTable(evidence), evidence.other?.common)}
+  html`<p>${inlineMarkdown(runIntroduction(evidence))}</p>${tableOf(runTable(evidence), evidence.other?.common)}
 <p>Replay: <code class="command">${evidence.replay}</code></p>${timelineBody(evidence, index)}`;
 
 function blockOf(block: Block, runs: readonly Evidence[]): HtmlPart {
   switch (block.kind) {
     case 'text':
-      return html`<p>${block.label !== undefined && html`<b>${block.label}:</b> `}${prose(block.text)}</p>`;
+      return html`<p>${block.label !== undefined && html`<b>${block.label}:</b> `}${inlineMarkdown(block.text)}</p>`;
     case 'table':
       return tableOf(block);
     case 'transitions':
@@ -73,13 +79,13 @@ export function comparisonPage(
   const { artifact } = record.header;
   const main = html`${sections.map(({ title, blocks }) => html`<section><h2>${title}</h2>${blocks.map((block) => blockOf(block, runs))}</section>`)}`;
   const body = html`<header class="masthead ${tone}">
-<p class="run"><b>composite-finality</b> comparison${artifact !== null && html` of ${name(artifact)}`}</p>
+<p class="run"><b>composite-finality</b> comparison${artifact !== null && html` of ${isolatedName(artifact)}`}</p>
 <h1><span class="mark" aria-hidden="true">${MARKS[tone]}</span> ${headline}</h1>
-<p>${outcome}</p>${remarksPart(remarksOfRun(record))}
+<p>${outcome}</p>${remarksHtml(remarksOfRun(record))}
 </header>
 <main>
 ${main}
-${codesSection(main, meaningOf)}
+${idGlossarySection(main, meaningOf)}
 ${factsSection(record)}
 </main>`;
   const timelines = runs.map((run) => drawnTimeline(run) ?? null);

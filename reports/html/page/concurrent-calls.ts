@@ -6,8 +6,8 @@
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { PrintedStep } from '../../../properties/results/timeline-steps.ts';
-import { stepMark } from '../figure/index.ts';
-import { type HtmlPart, html, type Markup, name } from '../markup.ts';
+import { stepNumberBadge } from '../figure/index.ts';
+import { type HtmlPart, html, isolatedName, type Markup } from '../markup.ts';
 
 /** More columns would be too narrow to read, so a crowd of calls stays a list. */
 const MOST_COLUMNS = 3;
@@ -50,7 +50,7 @@ function columnsOf(threads: readonly Thread[]): ReadonlyMap<Thread, number> {
 
 function cellOf({ text, statement }: PrintedStep): Markup {
   if (statement === undefined) return html`${text}`;
-  return html`${statement.place !== '' && html`<span class="hint">${name(statement.place)}</span> `}<code>${statement.text}</code>`;
+  return html`${statement.place !== '' && html`<span class="hint">${isolatedName(statement.place)}</span> `}<code>${statement.text}</code>`;
 }
 
 /** Returns nothing unless two calls among these steps overlap. */
@@ -63,12 +63,12 @@ export function concurrentCalls(steps: readonly PrintedStep[], timeline: Timelin
   const rows = steps.map((step) => {
     const thread = threadOf(step);
     const isFirst = steps.find((each) => threadOf(each) === thread) === step;
-    const own = html`<td class="call">${isFirst && html`<b>${name(thread?.title ?? '')}</b>`}${cellOf(step)}</td>`;
+    const own = html`<td class="call">${isFirst && html`<b>${isolatedName(thread?.title ?? '')}</b>`}${cellOf(step)}</td>`;
     const cells =
       thread === undefined
         ? html`<td colspan="${count}">${step.text}</td>`
         : Array.from({ length: count }, (_, column) => (column === columns.get(thread) ? own : html`<td></td>`));
-    return html`<tr${step.isMarked && { markup: ' class="parted"' }}><th scope="row">${stepMark(step.number, step.isMarked)}</th>${cells}</tr>`;
+    return html`<tr${step.isMarked && { markup: ' class="parted"' }}><th scope="row">${stepNumberBadge(step.number, step.isMarked)}</th>${cells}</tr>`;
   });
   return html`<table class="concurrent"><caption>Concurrent calls stand side by side, and time runs down.</caption><tbody>${rows}</tbody></table>`;
 }

@@ -7,17 +7,17 @@
 
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { timelineSteps } from '../../../properties/results/timeline-steps.ts';
-import { grouped } from '../../characters.ts';
+import { formatNumber } from '../../characters.ts';
 import type { Evidence } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
-import { figureContent, historyOf, lineOf, withStateWords } from '../figure/index.ts';
-import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
-import { providerTable, withProvider } from './provider.ts';
-import { story } from './story.ts';
+import { callHistoryHtml, eventDescription, figureContent, withReadableStateNames } from '../figure/index.ts';
+import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '../markup.ts';
+import { explanationHtml } from './explanation.ts';
+import { providerTable, withProviderLane } from './provider.ts';
 
 /** The timeline as a page draws it. Its events keep their places, and so their numbers. */
 export const drawnTimeline = ({ timeline, messages }: Evidence): Timeline | undefined =>
-  timeline && withProvider(withStateWords(timeline), messages);
+  timeline && withProviderLane(withReadableStateNames(timeline), messages);
 
 /** Renders the counterexample in full. That of a comparison also has a table of what both drafts do. */
 export function evidenceBody(evidence: Evidence, index: number): Markup {
@@ -34,7 +34,9 @@ export function evidenceBody(evidence: Evidence, index: number): Markup {
 
 export function timelineBody(evidence: Evidence, index: number): HtmlPart {
   const timeline = drawnTimeline(evidence);
-  return timeline && html`${historyOf(timeline)}<figure data-timeline="${index}">${figureContent(timeline)}</figure>`;
+  return (
+    timeline && html`${callHistoryHtml(timeline)}<figure data-timeline="${index}">${figureContent(timeline)}</figure>`
+  );
 }
 
 /**
@@ -43,8 +45,8 @@ export function timelineBody(evidence: Evidence, index: number): HtmlPart {
  */
 export function evidenceDetails({ evidence, explanation }: Cause['example'], index: number, id: string): Markup {
   const { label, rule, schedule, timeline } = evidence;
-  return html`<details id="${id}"${timeline !== undefined && html` data-later="${index}"`}><summary><b>${name(label)}</b> ${prose(rule)}</summary>
-${story(explanation, timeline, timeline !== undefined)}
+  return html`<details id="${id}"${timeline !== undefined && html` data-later="${index}"`}><summary><b>${isolatedName(label)}</b> ${inlineMarkdown(rule)}</summary>
+${explanationHtml(explanation, timeline, timeline !== undefined)}
 <div class="drawn">${steps(schedule.map(({ text }) => text))}</div>${wireMessages(evidence)}${fileNote(evidence)}</details>`;
 }
 
@@ -59,7 +61,7 @@ function sideBySide({ schedule, where, timeline }: Evidence, other: NonNullable<
   const isViolationShown = timeline === undefined || texts.includes(timelineSteps(timeline).at(-1)?.text ?? '');
   const end = isViolationShown ? undefined : timeline.events[timeline.witnesses.at(-1) ?? -1];
   return html`<table class="sides"><caption>The same schedule in both drafts (${where.name}: ${where.value})</caption>
-<thead><tr><th>step</th><th>this draft</th><th>${name(draft)}</th></tr></thead>
+<thead><tr><th>step</th><th>this draft</th><th>${isolatedName(draft)}</th></tr></thead>
 <tbody>${Array.from(
     { length: Math.max(texts.length, common + instead.length) },
     (_, step) =>
@@ -68,17 +70,18 @@ function sideBySide({ schedule, where, timeline }: Evidence, other: NonNullable<
           ? html`<span class="same">the same</span>`
           : (instead[step - common] ?? (step === common && 'nothing of the kind'))
       }</td></tr>`,
-  )}${end !== undefined && timeline !== undefined && html`<tr class="parted"><th>then</th><td>${lineOf(timeline, end)}</td><td></td></tr>`}</tbody></table>`;
+  )}${end !== undefined && timeline !== undefined && html`<tr class="parted"><th>then</th><td>${eventDescription(timeline, end)}</td><td></td></tr>`}</tbody></table>`;
 }
 
 /** Lines begin with > if they go to the implementation, and with < if they come from it. */
 function wireMessages({ messages }: Evidence): HtmlPart {
   if (messages === undefined) return undefined;
   const lines = messages.split(/\r?\n/).filter((line) => line !== '');
-  return html`${providerTable(messages)}<details class="wire"><summary>Messages on the wire (${grouped(lines.length)})</summary><pre tabindex="0">${lines.map(
+  return html`${providerTable(messages)}<details class="wire"><summary>Messages on the wire (${formatNumber(lines.length)})</summary><pre tabindex="0">${lines.map(
     (line) =>
       html`<span class="${line.startsWith('<') ? 'from' : line.startsWith('>') ? 'to' : 'note'}">${line}</span>${{ markup: '\n' }}`,
   )}</pre></details>`;
 }
 
-const fileNote = ({ file }: Evidence): HtmlPart => file !== null && html`<p class="hint">In the file ${name(file)}</p>`;
+const fileNote = ({ file }: Evidence): HtmlPart =>
+  file !== null && html`<p class="hint">In the file ${isolatedName(file)}</p>`;

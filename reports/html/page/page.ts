@@ -7,48 +7,48 @@ import type { Check, Evidence } from '../../check.ts';
 import { conclusionOf } from '../../checks.ts';
 import { comparisonReport } from '../../comparison-report.ts';
 import { causesOf } from '../../explanation/index.ts';
-import { judgedChecks, openChecks } from '../../formats/judged-checks.ts';
-import { rulesInDoubt } from '../../remarks.ts';
+import { checksToReport, unpassedChecksByCause } from '../../formats/judged-checks.ts';
+import { rulesNamedByRemarks } from '../../remarks.ts';
 import { remarksOfRun } from '../../run/about.ts';
-import type { RunEnvelope, RunRecord } from '../../run/record.ts';
+import type { RunRecord, RunTimings } from '../../run/record.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import { type HtmlPart, html } from '../markup.ts';
 import { causeSection } from './cause-section.ts';
 import { checksSection } from './checks-section.ts';
 import { clausesSection, type DraftTexts } from './clauses-section.ts';
-import { codesSection } from './codes-section.ts';
+import { idGlossarySection } from './codes-section.ts';
 import { comparisonPage } from './comparison-page.ts';
 import { drawnTimeline } from './evidence.ts';
 import { factsSection, factsSectionOfRuns } from './facts-section.ts';
-import { masthead } from './masthead.ts';
 import { mutationsSection } from './mutations-section.ts';
-import { type NamedRun, namedRuns, pooled } from './pooled.ts';
+import { pageHeader } from './page-header.ts';
+import { mergedRecordOf, type NamedRun, namedRuns } from './pooled.ts';
 import { warningsSection } from './warnings-section.ts';
 
-export interface PageMeans extends DraftTexts {
+export interface RunPageContext extends DraftTexts {
   readonly assets: PageAssets;
   /** The times of the run, of which the page shows only the durations. */
-  readonly envelope?: RunEnvelope | null;
+  readonly envelope?: RunTimings | null;
 }
 
 /** Says nothing about when and where it ran. Equal records give pages that differ only in their durations. */
-export const runPage = (run: RunRecord, context: PageMeans): string => pageOf(run, undefined, context);
+export const runPage = (run: RunRecord, context: RunPageContext): string => pageOf(run, undefined, context);
 
 /** One page for several runs, such as those of all services of a repository. */
-export function runsPage(records: readonly RunRecord[], context: PageMeans): string {
+export function runsPage(records: readonly RunRecord[], context: RunPageContext): string {
   const [only] = records.length === 1 ? records : [];
   if (only !== undefined) return runPage(only, context);
   const runs = namedRuns(records);
-  return pageOf(pooled(runs), runs, context);
+  return pageOf(mergedRecordOf(runs), runs, context);
 }
 
 /** If `run` is the merged record of several runs, `several` has those runs. */
-function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, context: PageMeans): string {
+function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, context: RunPageContext): string {
   const { assets, meaningOf, clausesOf, envelope } = context;
-  const checks = judgedChecks(run);
+  const checks = checksToReport(run);
   const comparison = comparisonReport(run.about, checks);
   if (comparison !== undefined) return comparisonPage(run, comparison, assets, meaningOf);
-  const violated = openChecks(checks).filter(({ verdict }) => verdict === 'violated');
+  const violated = unpassedChecksByCause(checks).filter(({ verdict }) => verdict === 'violated');
   const survivors = violated.filter(isSurvivor);
   /** The same bug in two services needs two repairs, so no cause spans several runs. */
   const checksByRun = several?.map(({ name }) => checks.filter(({ subject }) => subject === name)) ?? [checks];
@@ -74,11 +74,11 @@ ${sections}
 ${warnings}
 ${checksSection(checks, { causes, meaningOf, runs: runsOf(run), durations })}
 `;
-  const body = html`${masthead(run, checks, causes, meaningOf, envelope ? envelope.endedAt - envelope.startedAt : undefined)}
+  const body = html`${pageHeader(run, checks, causes, meaningOf, envelope ? envelope.endedAt - envelope.startedAt : undefined)}
 <main>
 ${main}
-${codesSection(main, meaningOf)}
-${clausesSection(checks, causes, { meaningOf, clausesOf }, rulesInDoubt(remarksOfRun(run)))}
+${idGlossarySection(main, meaningOf)}
+${clausesSection(checks, causes, { meaningOf, clausesOf }, rulesNamedByRemarks(remarksOfRun(run)))}
 ${several === undefined ? factsSection(run) : factsSectionOfRuns(several)}
 </main>`;
   const title = `${conclusionOf(checks)}: ${run.header.kind}${run.header.artifact === null ? '' : ` of ${run.header.artifact}`}`;

@@ -9,8 +9,8 @@
  */
 import * as z from 'zod';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
-import { counted } from '../../characters.ts';
-import { type HtmlPart, html, name } from '../markup.ts';
+import { countWithNoun } from '../../characters.ts';
+import { type HtmlPart, html, isolatedName } from '../markup.ts';
 
 interface ProviderCall {
   /** The method without its prefix, such as `reserve`, `post` or `release`. */
@@ -105,7 +105,7 @@ function providerCalls(messages = ''): readonly ProviderCall[] {
  * event's field `with`. Messages and events share no id, so an event gets the amount and the key of its call only if there is no doubt which call that
  * is: all calls have one key, or there are as many keys as events.
  */
-export function withProvider(timeline: Timeline, messages = ''): Timeline {
+export function withProviderLane(timeline: Timeline, messages = ''): Timeline {
   const calls = providerCalls(messages);
   if (calls.length === 0) return timeline;
   const { parties } = timeline;
@@ -141,12 +141,12 @@ export function providerTable(messages: string | undefined): HtmlPart {
   const calls = providerCalls(messages);
   if (calls.length === 0) return undefined;
   const keysOfPosts = new Set(calls.flatMap(({ verb, key }) => (verb === 'post' ? [key] : [])));
-  return html`<details class="provider"${keysOfPosts.size > 1 && { markup: ' open' }}><summary>${counted(calls.length, 'call')} to the provider${
+  return html`<details class="provider"${keysOfPosts.size > 1 && { markup: ' open' }}><summary>${countWithNoun(calls.length, 'call')} to the provider${
     calls.length > MAX_ROWS && `; these are the first ${MAX_ROWS}`
   }</summary><table><thead><tr><th>call</th><th>amount</th><th>idempotency key</th><th>answer</th></tr></thead><tbody>${calls
     .slice(0, MAX_ROWS)
     .map(
       ({ verb, child, key, amount, answer }) =>
-        html`<tr><td><b>${verb}</b> ${name(child ?? '')}</td><td>${amount}</td><td><code>${key}</code></td><td>${answer}</td></tr>`,
+        html`<tr><td><b>${verb}</b> ${isolatedName(child ?? '')}</td><td>${amount}</td><td><code>${key}</code></td><td>${answer}</td></tr>`,
     )}</tbody></table></details>`;
 }

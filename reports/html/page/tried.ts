@@ -4,9 +4,9 @@
  *
  * `about` has the facts of the run as names and values. A fact `seen: …` counts how often a situation came up in a simulation.
  */
-import { counted } from '../../characters.ts';
-import { DEPTH_FACT, PLANNED } from '../../run/about.ts';
-import type { Named, RunRecord } from '../../run/record.ts';
+import { countWithNoun } from '../../characters.ts';
+import { DEPTH_FACT_PREFIX, PLANNED_FACT_SUFFIX } from '../../run/about.ts';
+import type { RunFact, RunRecord } from '../../run/record.ts';
 import { type HtmlPart, html } from '../markup.ts';
 
 /** Maps the name of a fact that is a count to the noun for what it counts. */
@@ -33,11 +33,12 @@ export const FAULT_COUNTS: Nouns = {
   'seen: message repeated': ['repeated message', 'repeated messages'],
 };
 
-export function tried(about: RunRecord['about']): HtmlPart {
+export function effortSummary(about: RunRecord['about']): HtmlPart {
   /** `test effects` runs many schedules for each of its few cases, so the schedules say how much it has tried. */
   const byDepth = about.filter(isCountAtDepth);
   const schedules = byDepth.reduce((sum, { value }) => sum + Number(value), 0);
-  const amounts = byDepth.length > 0 ? [`${counted(schedules, 'schedule')} with faults`] : countsIn(about, AMOUNTS);
+  const amounts =
+    byDepth.length > 0 ? [`${countWithNoun(schedules, 'schedule')} with faults`] : countsIn(about, AMOUNTS);
   const faults = countsIn(about, FAULT_COUNTS);
   return (
     amounts.length > 0 &&
@@ -49,11 +50,12 @@ export function tried(about: RunRecord['about']): HtmlPart {
  * The fact `schedules of depth 2` counts the schedules with two faults that have run. If more were planned, the run also
  * has the fact `schedules of depth 2, planned`, which must not be added.
  */
-const isCountAtDepth = ({ name }: Named): boolean => name.startsWith(DEPTH_FACT) && !name.endsWith(PLANNED);
+const isCountAtDepth = ({ name }: RunFact): boolean =>
+  name.startsWith(DEPTH_FACT_PREFIX) && !name.endsWith(PLANNED_FACT_SUFFIX);
 
 function countsIn(about: RunRecord['about'], nouns: Nouns): readonly string[] {
   return about.flatMap(({ name, value }) => {
     const noun = nouns[name];
-    return noun === undefined || typeof value !== 'number' || value === 0 ? [] : [counted(value, ...noun)];
+    return noun === undefined || typeof value !== 'number' || value === 0 ? [] : [countWithNoun(value, ...noun)];
   });
 }

@@ -1,6 +1,6 @@
 /** Renders a section for each case that has passed and still has evidence to show, such as a warning. `seen` has what was observed. */
 import type { Evidence } from '../../check.ts';
-import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
+import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '../markup.ts';
 import { evidenceBody } from './evidence.ts';
 
 /** `first` is the index of the first evidence's timeline in the page's data, where the browser's script finds it. */
@@ -8,7 +8,7 @@ export const warningsSection = (warned: readonly Evidence[], first: number): Htm
   warned.map(
     (evidence, index): Markup => html`<section class="cause">
 <p class="kicker">${evidence.seen.length === 0 ? 'This holds' : `This holds, but ${evidence.seen.join('; ')}`}</p>
-<h2><span class="label">${name(evidence.label)}</span> ${prose(evidence.rule)}</h2>
+<h2><span class="label">${isolatedName(evidence.label)}</span> ${inlineMarkdown(evidence.rule)}</h2>
 <dl class="fields"><div><dt>Replay</dt><dd><code class="command">${evidence.replay}</code></dd></div></dl>
 ${evidenceBody(evidence, first + index)}
 </section>`,

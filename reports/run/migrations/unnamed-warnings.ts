@@ -3,10 +3,10 @@
  * remark with the id `unnamed`.
  */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import type { Named, RunRecord } from '../record.ts';
+import type { RunFact, RunRecord } from '../record.ts';
 
 /** Whether this is a fact such as `warning 1`. Those facts have no id, and some of them are only notes. */
-export const isWarningFact = ({ name }: Named): boolean => /^warning \d+$/.test(name);
+export const isWarningFact = ({ name }: RunFact): boolean => /^warning \d+$/.test(name);
 
 /** An earlier release has stored a warning as a fact, as the evidence of a case that holds, or as both. */
 export function warningsWithoutIds({ about, checks }: RunRecord): readonly Remark[] {

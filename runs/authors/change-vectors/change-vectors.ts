@@ -11,7 +11,7 @@ import type { Pair } from '../comparison/options.ts';
 import { ChildMachine, type Position, positionsIn, TTL_MS } from './child-machine.ts';
 import { ExactChild } from './exact-child.ts';
 import { summaryAndNotes, type VectorFindings } from './notes.ts';
-import { Possibilities } from './possibilities.ts';
+import { SituationSets } from './possibilities.ts';
 import { type EndedScript, searchDifferences } from './search.ts';
 import { selectVectors } from './selection.ts';
 import { outcomesText, scriptTexts } from './sentences.ts';
@@ -69,7 +69,7 @@ function searchVectors(
   { position, machines }: Children,
   addedTimersMs: readonly number[],
 ): { readonly vectors: readonly ChangeVector[]; readonly searchedSteps: number } {
-  const possibilitiesOf = (machine: ChildMachine) => new Possibilities(new ExactChild(machine));
+  const possibilitiesOf = (machine: ChildMachine) => new SituationSets(new ExactChild(machine));
   const possibilities = [possibilitiesOf(machines[0]), possibilitiesOf(machines[1])] as const;
   const { differences, searchedSteps } = searchDifferences(possibilities, stepsFor(addedTimersMs));
   const vectors = selectVectors(differences, machines, possibilities, longWaitFor(addedTimersMs)).map((script) =>

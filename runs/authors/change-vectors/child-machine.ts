@@ -12,12 +12,12 @@ import { effectiveOutputs } from '../../../model/composite/crash.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { chartOf } from '../../../model/composite/generic-part.ts';
 import { machineOf } from '../../../model/composite/machines.ts';
-import { legEvent } from '../../../model/composite/received-events.ts';
-import { firstAttemptOf } from '../../../model/composite/retries.ts';
-import { handledBy } from '../../../model/machine/handlers.ts';
+import { legEventOfMessage } from '../../../model/composite/received-events.ts';
+import { withoutRetryFlag } from '../../../model/composite/retries.ts';
+import { eventsHandledBy } from '../../../model/machine/handlers.ts';
 import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
-import { type Output, SENDER } from '../../../model/outputs.ts';
+import { BACK_TO_SENDER, type Output } from '../../../model/outputs.ts';
 import type { ChangeVector } from '../../../properties/results/result.ts';
 
 export type Position = ChangeVector['position'];
@@ -47,8 +47,8 @@ export function positionsIn(drafts: readonly Draft[]): readonly Position[] {
 /** The name of the message that this output sends, if the adapter contract has no such message. */
 export function missingMessageOf(output: Output): string | undefined {
   if (output.type !== 'send') return undefined;
-  const name = eventKey(legEvent(output.message));
-  if (output.to !== undefined && output.to !== SENDER) return `${name} to ${output.to}`;
+  const name = eventKey(legEventOfMessage(output.message));
+  if (output.to !== undefined && output.to !== BACK_TO_SENDER) return `${name} to ${output.to}`;
   return RESPONSES_ON_THE_WIRE.has(name) ? undefined : name;
 }
 
@@ -59,7 +59,7 @@ export function missingMessageOf(output: Output): string | undefined {
 function tableOfChart(draft: Draft, position: Position): { table: MachineTable; heard: readonly EventObject[] } {
   const chart = chartOf(draft, CHART_AT[position]);
   const isBuiltIn = (type: string): boolean => CHILD_ALPHABET.some((event) => event.type === type);
-  const added = handledBy(chart.machine)
+  const added = eventsHandledBy(chart.machine)
     .filter((type) => !isBuiltIn(type) && !type.includes('*') && !type.startsWith('xstate.'))
     .map((type) => ({ type }));
   const timers = Object.keys(draft.written?.timers ?? {}).map((name) => ({ type: `TIMER.${name}` }));
@@ -90,7 +90,7 @@ export class ChildMachine {
     this.eventKeys = new Set(this.table.events.map(eventKey));
     this.initial = ofChart !== undefined || chart === 'child' ? 0 : (draft.written?.starts?.[chart] ?? 0);
     for (const event of ofChart?.heard ?? this.table.events) {
-      const name = eventKey(firstAttemptOf(event));
+      const name = eventKey(withoutRetryFlag(event));
       if (!EVENTS_ON_THE_WIRE.has(name) && !name.startsWith('TIMER.')) this.missingMessages.add(name);
     }
     const reached = new Set([this.initial]);

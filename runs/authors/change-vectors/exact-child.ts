@@ -6,7 +6,7 @@
 
 import type { ChildEvent } from '../../../model/composite/child-events.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import { type Decision, PRESENTATIONS } from '../../../model/names.ts';
+import { type Decision, VERIFICATION_BY_PRESENTED_HANDLE } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { LogAccess, LogReply, Output } from '../../../model/outputs.ts';
 import type { VectorStep } from '../../../properties/results/result.ts';
@@ -143,7 +143,7 @@ export class ExactChild {
 function prepareEvent({ isRevoked, hasAnotherActStaged }: ChildSituation, isRefused: boolean): ChildEvent {
   const presented = isRevoked ? 'revoked handle' : hasAnotherActStaged ? 'other effect' : 'bound';
   const act = isRefused ? 'refused' : 'accepted';
-  return { type: 'PREPARE', verification: PRESENTATIONS[presented], act, presented };
+  return { type: 'PREPARE', verification: VERIFICATION_BY_PRESENTED_HANDLE[presented], act, presented };
 }
 
 /** The first write to the log wins. */

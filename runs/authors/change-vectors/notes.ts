@@ -4,7 +4,7 @@ import { CHILD_RULES } from '../../../model/composite/child-rules.ts';
 import { COORDINATOR_RULES } from '../../../model/composite/coordinator-rules.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { LOG_RULES } from '../../../model/composite/log-rules.ts';
-import { CHARTS, type ChartName, kindOfChart } from '../../../model/composite/machines.ts';
+import { type ChartName, EDITABLE_CHART_NAMES, kindOfChart } from '../../../model/composite/machines.ts';
 import type { RuleName } from '../../../model/composite/rules.ts';
 import type { ChangeVectors } from '../../../properties/results/result.ts';
 import type { DraftChange } from '../comparison/comparison.ts';
@@ -35,7 +35,7 @@ const RULES_BY_PARTY = [
   [PARTIES.log, LOG_RULES],
 ] as const;
 
-const isChart = (machine: string): machine is ChartName => CHARTS.some((chart) => chart === machine);
+const isChart = (machine: string): machine is ChartName => EDITABLE_CHART_NAMES.some((chart) => chart === machine);
 
 /** The parties whose rules or transitions differ. */
 function changedParties([a, b]: Pair<Draft>, { transitions }: DraftChange): readonly string[] {

@@ -6,8 +6,8 @@
 import type { ChildOutcome, VectorStep } from '../../../properties/results/result.ts';
 import type { ExactChild } from './exact-child.ts';
 import { permittedAfterStep, permittedAtAnyTime } from './permitted-child.ts';
-import { type ChildSituation, keyOf, outcomeKey, outcomesOf, situationAtStart } from './situation.ts';
-import { nextTicks, nextTickToTheEnd, type Tick, withTimePassed } from './time.ts';
+import { type ChildSituation, outcomeKey, outcomesOf, situationAtStart, situationKey } from './situation.ts';
+import { nextFiringWithHoldLimit, nextTimerFirings, type TimerFiring, withTimePassed } from './time.ts';
 
 /** The search has met more situations than it may keep. */
 export class TooManySituations extends Error {}
@@ -24,7 +24,7 @@ export interface SituationSet {
 }
 
 /** What may come of some situations if no further step is taken. */
-export interface Ending {
+export interface ScriptEnding {
   /** Without duplicates, and in a fixed order. */
   readonly outcomes: readonly ChildOutcome[];
   /** For this long, a timer may still change the outcome. */
@@ -52,7 +52,7 @@ function closureOf(from: Iterable<number>, next: (number: number) => readonly nu
 }
 
 /** Gives each situation a number, and computes what follows from a situation only once. */
-export class Possibilities {
+export class SituationSets {
   readonly atStart: SituationSet;
   private readonly child: ExactChild;
   private readonly situations: ChildSituation[] = [];
@@ -63,7 +63,7 @@ export class Possibilities {
   private readonly ownMoves = new Map<number, readonly number[]>();
   private readonly ticks = new Map<number, readonly { readonly ms: number; readonly next: number }[]>();
   private readonly rests = new Map<number, Rest>();
-  private readonly endings = new Map<SituationSet, Ending>();
+  private readonly endings = new Map<SituationSet, ScriptEnding>();
 
   constructor(child: ExactChild) {
     this.child = child;
@@ -83,7 +83,7 @@ export class Possibilities {
   }
 
   /** The sink may use its permissions for as long as it likes. From some moment on it only does what it must, and so comes to rest. */
-  endingOf(possible: SituationSet): Ending {
+  endingOf(possible: SituationSet): ScriptEnding {
     return this.endings.getOrInsertComputed(possible, () => {
       const successors = (number: number) => [
         ...this.ownMovesOf(number),
@@ -128,10 +128,10 @@ export class Possibilities {
 
   /** Where one run ends in which the child only does what it must. The run has ended when no timer is left, or when it repeats itself. */
   private restOf(start: number): Rest {
-    const run = new Map<number, Tick | undefined>();
+    const run = new Map<number, TimerFiring | undefined>();
     let number = start;
     while (!this.rests.has(number) && !run.has(number)) {
-      const tick = nextTickToTheEnd(this.child, this.situationOf(number));
+      const tick = nextFiringWithHoldLimit(this.child, this.situationOf(number));
       run.set(number, tick);
       if (tick !== undefined) number = this.numberOf(tick.after);
     }
@@ -158,7 +158,10 @@ export class Possibilities {
 
   private ticksOf(number: number): readonly { readonly ms: number; readonly next: number }[] {
     return this.ticks.getOrInsertComputed(number, () =>
-      nextTicks(this.child, this.situationOf(number)).map(({ ms, after }) => ({ ms, next: this.numberOf(after) })),
+      nextTimerFirings(this.child, this.situationOf(number)).map(({ ms, after }) => ({
+        ms,
+        next: this.numberOf(after),
+      })),
     );
   }
 
@@ -171,7 +174,7 @@ export class Possibilities {
   }
 
   private numberOf(situation: ChildSituation): number {
-    return this.numbers.getOrInsertComputed(keyOf(situation), () => {
+    return this.numbers.getOrInsertComputed(situationKey(situation), () => {
       if (this.situations.length >= MOST_SITUATIONS) throw new TooManySituations();
       return this.situations.push(situation) - 1;
     });

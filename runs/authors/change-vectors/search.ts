@@ -2,9 +2,9 @@
 
 import type { VectorStep } from '../../../properties/results/result.ts';
 import type { Pair } from '../comparison/options.ts';
-import { type Ending, type Possibilities, type SituationSet, TooManySituations } from './possibilities.ts';
+import { type ScriptEnding, type SituationSet, type SituationSets, TooManySituations } from './possibilities.ts';
 import { outcomeKey } from './situation.ts';
-import { limitsOf, MOST_STEPS, mayFollow } from './steps.ts';
+import { limitsOnNextSteps, MOST_STEPS, mayFollow } from './steps.ts';
 
 /** No longer scripts are begun once this many are known. It bounds the time for drafts with many timers. */
 const MOST_SCRIPTS = 12_000;
@@ -12,7 +12,7 @@ const MOST_SCRIPTS = 12_000;
 /** A script, and how it may end under each draft. */
 export interface EndedScript {
   readonly steps: readonly VectorStep[];
-  readonly endings: Pair<Ending>;
+  readonly endings: Pair<ScriptEnding>;
 }
 
 export interface DifferenceSearch {
@@ -27,14 +27,14 @@ interface Prefix {
   readonly possible: Pair<SituationSet>;
 }
 
-const outcomesText = ({ outcomes }: Ending): string => outcomes.map(outcomeKey).join(' or ');
+const outcomesText = ({ outcomes }: ScriptEnding): string => outcomes.map(outcomeKey).join(' or ');
 
 /** Equal for two scripts if each draft allows the same outcomes for both. */
 export const endingsKey = ({ endings }: Pick<EndedScript, 'endings'>): string =>
   endings.map(outcomesText).join(' against ');
 
 /** A script is not continued if an earlier one has led both drafts to the same situations, and may be continued in the same ways. */
-export function searchDifferences([a, b]: Pair<Possibilities>, steps: readonly VectorStep[]): DifferenceSearch {
+export function searchDifferences([a, b]: Pair<SituationSets>, steps: readonly VectorStep[]): DifferenceSearch {
   const differences: EndedScript[] = [];
   const known = new Set<string>();
 
@@ -44,8 +44,8 @@ export function searchDifferences([a, b]: Pair<Possibilities>, steps: readonly V
       const possible = [a.afterStep(prefix.possible[0], step), b.afterStep(prefix.possible[1], step)] as const;
       const script = [...prefix.steps, step];
       const keyWith = (limits: string): string => `${possible[0].id} ${possible[1].id} ${limits}`;
-      if (known.has(keyWith('none')) || known.has(keyWith(limitsOf(script)))) return [];
-      known.add(keyWith(limitsOf(script)));
+      if (known.has(keyWith('none')) || known.has(keyWith(limitsOnNextSteps(script)))) return [];
+      known.add(keyWith(limitsOnNextSteps(script)));
       const endings = [a.endingOf(possible[0]), b.endingOf(possible[1])] as const;
       if (outcomesText(endings[0]) !== outcomesText(endings[1])) differences.push({ steps: script, endings });
       return [{ steps: script, possible }];

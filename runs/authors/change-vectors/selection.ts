@@ -4,13 +4,14 @@ import type { VectorStep } from '../../../properties/results/result.ts';
 import type { Pair } from '../comparison/options.ts';
 import type { ChildMachine } from './child-machine.ts';
 import { ExactChild } from './exact-child.ts';
-import { Possibilities, TooManySituations } from './possibilities.ts';
+import { SituationSets, TooManySituations } from './possibilities.ts';
 import { type EndedScript, endingsKey } from './search.ts';
-import { isAmong } from './situation.ts';
+import { isOutcomeAmong } from './situation.ts';
 import { DECISIONS, isPlain, SHORT_WAIT_MS } from './steps.ts';
 
 /** No outcome is allowed by both drafts, so every sink shows which of them it follows. */
-const isDecisive = ({ endings: [a, b] }: EndedScript): boolean => !a.outcomes.some((each) => isAmong(each, b.outcomes));
+const isDecisive = ({ endings: [a, b] }: EndedScript): boolean =>
+  !a.outcomes.some((each) => isOutcomeAmong(each, b.outcomes));
 
 const hasOnlyPlainSteps = ({ steps }: EndedScript): boolean => steps.every(isPlain);
 
@@ -26,7 +27,7 @@ function extendsScript(longer: EndedScript, shorter: EndedScript): boolean {
 function endingAlike(
   script: EndedScript,
   steps: readonly VectorStep[],
-  [a, b]: Pair<Possibilities>,
+  [a, b]: Pair<SituationSets>,
 ): EndedScript | undefined {
   try {
     const endings = [a.endingOf(a.afterScript(steps)), b.endingOf(b.afterScript(steps))] as const;
@@ -38,17 +39,17 @@ function endingAlike(
 }
 
 /** Whether the script ends in the same way without one of its steps. */
-const hasRedundantStep = (script: EndedScript, possibilities: Pair<Possibilities>): boolean =>
+const hasRedundantStep = (script: EndedScript, possibilities: Pair<SituationSets>): boolean =>
   script.steps.some((_, index) => endingAlike(script, script.steps.toSpliced(index, 1), possibilities) !== undefined);
 
 /**
  * If B takes a permission away, a sink that still uses it may do so a little later, such as on its next tick. The last step of the script
  * would forestall that. So the script gets a variant with a wait before its last step, if the drafts allow the same outcomes then.
  */
-function variantWithWait(script: EndedScript, possibilities: Pair<Possibilities>): EndedScript | undefined {
+function variantWithWait(script: EndedScript, possibilities: Pair<SituationSets>): EndedScript | undefined {
   const { steps, endings } = script;
   const takesPermissionAway =
-    !isDecisive(script) && endings[0].outcomes.some((each) => !isAmong(each, endings[1].outcomes));
+    !isDecisive(script) && endings[0].outcomes.some((each) => !isOutcomeAmong(each, endings[1].outcomes));
   const waitsAlready = steps.slice(-2).some((step) => step.do === 'advance');
   if (!takesPermissionAway || waitsAlready || steps.length < 2) return undefined;
   return endingAlike(script, steps.toSpliced(-1, 0, { do: 'advance', ms: SHORT_WAIT_MS }), possibilities);
@@ -61,7 +62,7 @@ function variantWithWait(script: EndedScript, possibilities: Pair<Possibilities>
  */
 function continuationsOf(
   { steps, endings: [, ofChanged] }: EndedScript,
-  [a, b]: Pair<Possibilities>,
+  [a, b]: Pair<SituationSets>,
   longWait: VectorStep,
 ): readonly EndedScript[] {
   const unended = ofChanged.outcomes.filter(({ child }) => child === 'reserved' || child === 'leaked');
@@ -79,7 +80,10 @@ function continuationsOf(
     const continued = [...steps, ...ending];
     try {
       return [
-        { steps: continued, endings: [a.endingOf(a.afterScript(continued)), b.endingOf(b.afterScript(continued))] as const },
+        {
+          steps: continued,
+          endings: [a.endingOf(a.afterScript(continued)), b.endingOf(b.afterScript(continued))] as const,
+        },
       ];
     } catch (error) {
       if (error instanceof TooManySituations) return [];
@@ -103,7 +107,7 @@ function changedTransitionsIn(steps: readonly VectorStep[], [a, b]: Pair<ChildMa
       if (isChanged) changed.add(machine.transitionName(state, event));
     });
     /** New possibilities remember nothing yet, so the child is shown every event of the script. */
-    const possibilities = new Possibilities(child);
+    const possibilities = new SituationSets(child);
     possibilities.endingOf(possibilities.afterScript(steps));
   }
   return [...changed];
@@ -117,7 +121,7 @@ function changedTransitionsIn(steps: readonly VectorStep[], [a, b]: Pair<ChildMa
 export function selectVectors(
   differences: readonly EndedScript[],
   machines: Pair<ChildMachine>,
-  possibilities: Pair<Possibilities>,
+  possibilities: Pair<SituationSets>,
   longWait: VectorStep,
 ): readonly EndedScript[] {
   const rankOf = (script: EndedScript): number => (isDecisive(script) ? 0 : 2) + (hasOnlyPlainSteps(script) ? 0 : 1);
@@ -138,6 +142,8 @@ export function selectVectors(
   }
   const variantsWithWait = vectors.flatMap((script) => variantWithWait(script, possibilities) ?? []);
   const continuedScripts = vectors.flatMap((script) => continuationsOf(script, possibilities, longWait));
-  const all = new Map([...vectors, ...variantsWithWait, ...continuedScripts].map((script) => [JSON.stringify(script.steps), script]));
+  const all = new Map(
+    [...vectors, ...variantsWithWait, ...continuedScripts].map((script) => [JSON.stringify(script.steps), script]),
+  );
   return [...all.values()].toSorted((one, other) => one.steps.length - other.steps.length);
 }

@@ -2,7 +2,7 @@
 
 import type { ChangeVector, ChangeVectors, ChildOutcome, SinkOnVectors } from '../../../properties/results/result.ts';
 import { outcomeText } from './sentences.ts';
-import { isAmong } from './situation.ts';
+import { isOutcomeAmong } from './situation.ts';
 
 /**
  * The sink's outcome after one vector, or why there is none. `seesWithdrawals` is true if the harness would have seen a reservation that was released without
@@ -16,8 +16,8 @@ type VectorVerdict = SinkOnVectors['vectors'][number];
 const notJudged = (text: string): VectorVerdict => ({ follows: 'not judged', text });
 
 function followed({ allowed: [byA, byB] }: ChangeVector, outcome: ChildOutcome): VectorVerdict['follows'] {
-  if (isAmong(outcome, byB)) return isAmong(outcome, byA) ? 'both' : 'B';
-  return isAmong(outcome, byA) ? 'A' : 'neither';
+  if (isOutcomeAmong(outcome, byB)) return isOutcomeAmong(outcome, byA) ? 'both' : 'B';
+  return isOutcomeAmong(outcome, byA) ? 'A' : 'neither';
 }
 
 function verdictOn(vector: ChangeVector, seen: SinkAfterVector): VectorVerdict {

@@ -62,7 +62,7 @@ export const situationAtStart = (state: number): ChildSituation => ({
 });
 
 /** Returns a key that is equal for equal situations. It relies on the order of the fields, so make each situation as a changed copy of an earlier one. */
-export function keyOf(situation: ChildSituation): string {
+export function situationKey(situation: ChildSituation): string {
   const { timers, logAccess } = situation;
   let key = logAccess === null ? '' : JSON.stringify(logAccess);
   for (const name of Object.keys(timers).sort()) key += ` ${name} ${timers[name]?.isRunning} ${timers[name]?.dueInMs}`;
@@ -99,5 +99,5 @@ export const outcomesOf = (situation: ChildSituation): readonly ChildOutcome[] =
 
 export const outcomeKey = ({ child, log }: ChildOutcome): string => `${child}, ${log}`;
 
-export const isAmong = (outcome: ChildOutcome, outcomes: readonly ChildOutcome[]): boolean =>
+export const isOutcomeAmong = (outcome: ChildOutcome, outcomes: readonly ChildOutcome[]): boolean =>
   outcomes.some((each) => outcomeKey(each) === outcomeKey(outcome));

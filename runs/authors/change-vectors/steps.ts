@@ -74,7 +74,7 @@ export function mayFollow(script: readonly VectorStep[], step: VectorStep): bool
 }
 
 /** Scripts with equal limits may be continued with the same steps. A short script without limits may be continued with any step. */
-export function limitsOf(script: readonly VectorStep[]): string {
+export function limitsOnNextSteps(script: readonly VectorStep[]): string {
   const unusual = script.find((step) => !isPlain(step));
   if (unusual !== undefined) return isFaultAtTheLog(unusual) ? 'only plain steps, and no outage' : 'only plain steps';
   const hasRoomForAFault = script.length < MOST_STEPS_WITH_A_FAULT;

@@ -5,10 +5,10 @@
 
 import { TTL_MS } from './child-machine.ts';
 import type { ExactChild } from './exact-child.ts';
-import { type ChildSituation, keyOf, runningTimers, withTimer } from './situation.ts';
+import { type ChildSituation, runningTimers, situationKey, withTimer } from './situation.ts';
 
 /** A timer fires after `ms`, and leaves the child in the situation `after`. */
-export interface Tick {
+export interface TimerFiring {
   readonly ms: number;
   readonly after: ChildSituation;
   /** The timer is the limit of a HOLD, and does more than raise an alert. */
@@ -24,7 +24,7 @@ const withFreshRetry = (now: ChildSituation): ChildSituation =>
 
 /** Whether the running timer would change anything if it fired now. A retry while the log is away changes nothing. */
 const wouldChange = (child: ExactChild, now: ChildSituation, name: string): boolean =>
-  keyOf(withFreshRetry(child.afterTimer(now, name))) !== keyOf(withFreshRetry(now));
+  situationKey(withFreshRetry(child.afterTimer(now, name))) !== situationKey(withFreshRetry(now));
 
 /** Retries that change nothing are skipped, so that a long outage costs the search no more than a short one. */
 const hasIdleRetry = (child: ExactChild, now: ChildSituation): boolean =>
@@ -40,7 +40,7 @@ export function withTimePassed(child: ExactChild, before: ChildSituation, ms: nu
 }
 
 /** The next timer that must fire, at the latest moment at which it may. Timers that are due together give one tick each. */
-export function nextTicks(child: ExactChild, now: ChildSituation): readonly Tick[] {
+export function nextTimerFirings(child: ExactChild, now: ChildSituation): readonly TimerFiring[] {
   const withDeadline = runningTimers(now).filter(({ name }) =>
     name === 'retry' ? !hasIdleRetry(child, now) : child.machine.timerLengths.has(name),
   );
@@ -51,9 +51,9 @@ export function nextTicks(child: ExactChild, now: ChildSituation): readonly Tick
 }
 
 /** The next tick of a run in which every timer fires in the end, also the limit of a HOLD, which has no deadline. Undefined if none is left. */
-export function nextTickToTheEnd(child: ExactChild, now: ChildSituation): Tick | undefined {
+export function nextFiringWithHoldLimit(child: ExactChild, now: ChildSituation): TimerFiring | undefined {
   const isLimitAhead = now.timers.hold_limit?.isRunning === true && wouldChange(child, now, 'hold_limit');
-  if (!isLimitAhead) return nextTicks(child, now)[0];
+  if (!isLimitAhead) return nextTimerFirings(child, now)[0];
   const after = child.afterTimer(now, 'hold_limit');
   /** A real sink is waited for only if its limit does more than raise an alert. */
   const onlyAlerts = after.state === now.state;

@@ -15,14 +15,14 @@ import {
   isUnderHonestCoordinator,
 } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
-import { neverRanText } from '../../../reports/proof-checks.ts';
-import type { Provable } from '../../../sims/prover/provable.ts';
+import { untakenTransitionsCaveat } from '../../../reports/proof-checks.ts';
+import type { ProverInput } from '../../../sims/prover/provable.ts';
 import type { ComparedEvidence } from '../comparison/judgment.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { judge } from '../judge/judge.ts';
 import type { JudgeAnswer, Question, QuestionStatus } from '../judge/plan.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
-import type { WrittenTransitions } from '../judge/written-transitions.ts';
+import type { EditedTransitionCoverage } from '../judge/written-transitions.ts';
 import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from './search.ts';
 
 export interface ClaimPlan {
@@ -65,7 +65,7 @@ export class ClaimChecks {
 
   /** Makes the check for a proof. It takes the claims whose status is among `statuses`. Pass `['proved']` to prove them again under more faults. */
   proof(
-    provableOf: (side: ComparedSide) => Provable,
+    provableOf: (side: ComparedSide) => ProverInput,
     scope: string,
     statuses: readonly QuestionStatus[] = ['open', 'cut off'],
   ): ComparisonCheck {
@@ -105,7 +105,7 @@ export class ClaimChecks {
 export async function answerClaims(
   plan: ClaimPlan,
   options: ComparisonOptions,
-  written?: WrittenTransitions,
+  written?: EditedTransitionCoverage,
   known?: Pair<ComparedEvidence>,
 ): Promise<readonly ClaimAnswer[]> {
   const claims: ClaimAnswer[] = [];
@@ -127,7 +127,7 @@ export async function answerClaims(
         property,
         ...(coordinator && { coordinator }),
         required: excuse === undefined,
-        ...findingOf(answer, plan, neverRanText(written?.untakenNames)),
+        ...findingOf(answer, plan, untakenTransitionsCaveat(written?.untakenNames)),
         ...(answer.verdict === 'broken' && { inBaseline: brokenToo.includes(answer.question) }),
         ...(lostProof && { verdict: 'passed', required: excuse === undefined, lostProof }),
         ...(excuse && { excuse }),
@@ -241,7 +241,10 @@ async function brokenInBaseline(
  * A claim that decides the exit code is preferred, and then one whose run shows damage, such as a leak, over a claim that is only a precaution
  * (`isPrecaution`).
  */
-export function withShownRun(claims: readonly ClaimAnswer[], theorems: readonly Theorem[]): readonly ClaimAnswer[] {
+export function withFirstBrokenClaimMarked(
+  claims: readonly ClaimAnswer[],
+  theorems: readonly Theorem[],
+): readonly ClaimAnswer[] {
   const harmFirst = theorems.toSorted((a, b) => Number(a.isPrecaution === true) - Number(b.isPrecaution === true));
   const inOrder = harmFirst.flatMap(({ name }) => claims.filter(({ claim }) => claim === name));
   const broken = inOrder.filter(({ run, inBaseline }) => run !== undefined && inBaseline !== true);

@@ -16,39 +16,43 @@ import type { PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED, type ComparedSide } from '../../../properties/results/result.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
-import type { Provable } from '../../../sims/prover/provable.ts';
+import type { ProverInput } from '../../../sims/prover/provable.ts';
 import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
-import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { allowedFaultNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import {
   type CompositeBounds,
   FAULT_FREE,
   isWithinBounds,
 } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { eachUpTo, everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
+import { everyFaultOf, withEveryBudgetSetTo } from '../../../sims/systems/composite/proved/faults.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import type { ComparedRuns } from '../comparison/compared-runs.ts';
+import type { SeededRunsOfBothDrafts } from '../comparison/compared-runs.ts';
 import { compositeSettings, hasOneComposite, needsGenericEngine } from '../comparison/composite-settings.ts';
-import { type CompositeOptions, genericIn, provableUnder } from '../comparison/generic-comparison.ts';
+import {
+  type CompositeOptions,
+  proverInputUnderFaults,
+  requireGenericEngine,
+} from '../comparison/generic-comparison.ts';
 import type { PropertyPlan } from '../comparison/judgment.ts';
 import type { Pair } from '../comparison/options.ts';
-import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
-import { judgeBy } from '../judge/judge.ts';
+import { faultSetsToProve, proofScopeText, usualFaultsPlus, usualFaultsPlusText } from '../judge/faults-of-proofs.ts';
+import { judgeWithOneCheck } from '../judge/judge.ts';
 import type { Question } from '../judge/plan.ts';
 import type { CompositeSetting } from '../search/setting.ts';
 import { ClaimChecks, type ClaimPlan } from './claims.ts';
 import {
   closureGroups,
-  combinedFaults,
-  groupsAround,
   groupsByKindOfChild,
+  groupsForFaultsOfChange,
+  groupsOfCombinedFaults,
   refutationGroups,
   refutationSettings,
   type SettingGroup,
   safetyGroups,
-  scopeOf,
+  searchScopeText,
 } from './larger-searches.ts';
 import { type ClaimSearch, type ComparisonCheck, checkOfSearches, specialisedSearch } from './search.ts';
 
@@ -82,11 +86,11 @@ const LIMITS_WITHOUT_PROOF = {
 } as const;
 
 /** The prover reads a budget of 1 as any number of faults of that kind. */
-const anyNumberOf = (faults: CompositeBounds): CompositeBounds => eachUpTo(faults, 1);
+const anyNumberOf = (faults: CompositeBounds): CompositeBounds => withEveryBudgetSetTo(faults, 1);
 
 /** The prover's input, with atomic accesses to the log. */
-export const provableIn = (draft: Draft, options: CompositeOptions): Provable =>
-  provableUnder(draft, [anyNumberOf(faultsOf(draft, options))], options);
+export const proverInputOf = (draft: Draft, options: CompositeOptions): ProverInput =>
+  proverInputUnderFaults(draft, [anyNumberOf(faultsOf(draft, options))], options);
 
 /** The prover's searches for a counterexample in the changed draft. They need not end, and so have a lower limit. */
 function refutationsIn(
@@ -137,7 +141,7 @@ export async function preventsEveryCommit(drafts: Pair<Draft>, options: Composit
   const setting = { name: 'a commit', judgedBy: 'steps', act: plainAct(options.children), bounds: FAULT_FREE } as const;
   const check = checkOfSearches('search', searchesIn(drafts, [setting], options));
   const answerOf = async (side: ComparedSide) =>
-    (await judgeBy(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
+    (await judgeWithOneCheck(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
   const now = await answerOf(CHANGED);
   if (now?.verdict !== 'undecided' || now.why !== 'never comes up') return false;
   return (await answerOf(BASELINE))?.verdict !== 'undecided';
@@ -146,12 +150,12 @@ export async function preventsEveryCommit(drafts: Pair<Draft>, options: Composit
 const focusOf = ({ allowed, focus = [] }: CompositeOptions): readonly string[] => (allowed === undefined ? focus : []);
 
 const faultsOf = (draft: Draft, options: CompositeOptions): CompositeBounds =>
-  options.allowed ?? faultsAround(draft, focusOf(options));
+  options.allowed ?? usualFaultsPlus(draft, focusOf(options));
 
 function faultWords(options: CompositeOptions): string {
   const { allowed } = options;
-  if (allowed === undefined) return faultsAroundText(focusOf(options));
-  return `the allowed faults (${allowedNames(allowed).join(', ') || 'none'})`;
+  if (allowed === undefined) return usualFaultsPlusText(focusOf(options));
+  return `the allowed faults (${allowedFaultNames(allowed).join(', ') || 'none'})`;
 }
 
 /** Gives each setting to the engine that can run both drafts. The generic engine has one composite, and calls its check of liveness `ends`. */
@@ -163,7 +167,7 @@ function searchesIn(
   if (needsGenericEngine(drafts))
     return settings.filter(hasOneComposite).map(({ name, judgedBy, act, bounds }) => {
       const mode = judgedBy === 'steps' ? 'search' : 'ends';
-      return genericIn(options).search(
+      return requireGenericEngine(options).search(
         drafts,
         { name, search: { act, bounds, mode, onlyOwn: false, ownFaults: false } },
         options,
@@ -180,13 +184,13 @@ function searchesIn(
 function groupsWithoutProof(drafts: Pair<Draft>, options: CompositeOptions): readonly SettingGroup[] {
   const [, changed] = drafts;
   const { allowed } = options;
-  const faults = allowed ?? faultsAround(changed, []);
+  const faults = allowed ?? usualFaultsPlus(changed, []);
   const withLosses = allowed ?? { ...faults, losses: 1 };
   return [
-    ...groupsAround(changed, focusOf(options), faults),
+    ...groupsForFaultsOfChange(changed, focusOf(options), faults),
     ...safetyGroups(changed, faults),
     ...groupsByKindOfChild(changed, withLosses),
-    ...(allowed === undefined ? combinedFaults(withLosses) : []),
+    ...(allowed === undefined ? groupsOfCombinedFaults(withLosses) : []),
     ...closureGroups(changed, withLosses),
     ...refutationGroups(changed, anyNumberOf(faultsOf(changed, options))),
   ];
@@ -205,10 +209,10 @@ function beyondTheBounds(
     const searches = searchesIn(drafts, settings, hasWholeLimit ? options : { ...options, mostStates });
     larger.push({ ...checks.larger(searches, covers), widens: isWider ? larger.at(-1) : undefined });
   }
-  const provableOf = (side: ComparedSide): Provable =>
-    provableUnder(drafts[side], setsToProve(drafts[side], faultsOf(drafts[side], options)), options);
+  const provableOf = (side: ComparedSide): ProverInput =>
+    proverInputUnderFaults(drafts[side], faultSetsToProve(drafts[side], faultsOf(drafts[side], options)), options);
   const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
-  return [checks.proof(provableOf, `${proofScope(faultWords(options))}${atomicLog}`), ...larger];
+  return [checks.proof(provableOf, `${proofScopeText(faultWords(options))}${atomicLog}`), ...larger];
 }
 
 /** A transition may need faults that its own event does not tell, such as a fault of another party. */
@@ -217,8 +221,9 @@ function withAllFaults(
   options: CompositeOptions,
   checks: ClaimChecks,
 ): readonly ComparisonCheck[] {
-  const provableOf = (side: ComparedSide): Provable => provableUnder(drafts[side], everyFaultOf(drafts[side]), options);
-  const proof = { ...checks.proof(provableOf, proofScope('all faults'), ['proved']), isForUntaken: true };
+  const provableOf = (side: ComparedSide): ProverInput =>
+    proverInputUnderFaults(drafts[side], everyFaultOf(drafts[side]), options);
+  const proof = { ...checks.proof(provableOf, proofScopeText('all faults'), ['proved']), isForUntaken: true };
   const settings = refutationSettings(drafts[CHANGED], everyFaultOf(drafts[CHANGED]), focusOf(options));
   const searches = checks.larger(refutationsIn(drafts, settings, options), 'few children and any kind of fault');
   return [proof, { ...searches, isSkipped: (soFar) => !soFar.findingsOf(proof)?.gaps?.size }];
@@ -246,23 +251,23 @@ function whyNoProof(draft: Draft, id: PropertyId): string | undefined {
 const hasNoLog = ({ switches }: Draft): boolean => switches.profile === 'mitigation_nocdl';
 
 /** The searches that every claim about an honest coordinator must pass, and what they cover of a property. */
-function firstSearches(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions) {
+function firstSearches(drafts: Pair<Draft>, runs: SeededRunsOfBothDrafts, options: CompositeOptions) {
   const isGeneric = needsGenericEngine(drafts);
   const onlyOwnProperties = false;
-  const setups = isGeneric ? genericIn(options).setups(drafts, options, onlyOwnProperties) : [];
+  const setups = isGeneric ? requireGenericEngine(options).setups(drafts, options, onlyOwnProperties) : [];
   const settings = [...compositeSettings(drafts, options), ...(options.allowed ? [] : [CLOSURE_WITHOUT_REPLIES])];
-  const searchedFor = (isClosure: boolean): Parameters<typeof scopeOf>[0] =>
+  const searchedFor = (isClosure: boolean): Parameters<typeof searchScopeText>[0] =>
     isGeneric
       ? setups.map(({ search }) => search).filter(({ mode }) => (mode === 'ends') === isClosure)
       : settings.filter(({ judgedBy }) => (judgedBy === 'closure') === isClosure);
   return {
     searches: isGeneric
       ? [
-          ...setups.map((setup) => genericIn(options).search(drafts, setup, options)),
-          genericIn(options).seededRuns(drafts, options),
+          ...setups.map((setup) => requireGenericEngine(options).search(drafts, setup, options)),
+          requireGenericEngine(options).seededRuns(drafts, options),
         ]
       : [...searchesIn(drafts, settings, options), runs],
-    scope: (id: string): string => `with ${scopeOf(searchedFor(id === closure.property))}`,
+    scope: (id: string): string => `with ${searchScopeText(searchedFor(id === closure.property))}`,
   };
 }
 
@@ -272,10 +277,17 @@ function searchesOfLies(dishonestDrafts: Pair<Draft>, options: CompositeOptions)
   const settings = lies.map(
     ([name, bounds]): CompositeSetting => ({ name, judgedBy: 'steps', act: plainAct(children), bounds }),
   );
-  return { searches: searchesIn(dishonestDrafts, settings, options), scope: (): string => `with ${scopeOf(settings)}` };
+  return {
+    searches: searchesIn(dishonestDrafts, settings, options),
+    scope: (): string => `with ${searchScopeText(settings)}`,
+  };
 }
 
-export function compositeClaimPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions): ClaimPlan {
+export function compositeClaimPlan(
+  drafts: Pair<Draft>,
+  runs: SeededRunsOfBothDrafts,
+  options: CompositeOptions,
+): ClaimPlan {
   const [, changed] = drafts;
   const dishonestDrafts = [withDishonestCoordinator(drafts[BASELINE]), withDishonestCoordinator(changed)] as const;
   const whyNoLies = options.allowed?.rogueActs === 0 ? '--allow does not name the fault "rogue"' : undefined;

@@ -8,15 +8,15 @@
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
-import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { allowedFaultNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { faultSets } from '../../../sims/systems/composite/model-checked/fault-sets.ts';
+import { faultCombinations } from '../../../sims/systems/composite/model-checked/fault-sets.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { countSpecialChildren } from '../../../sims/systems/composite/model-checked/small-closure.ts';
-import { pairsAround, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
-import { everyKindOf } from '../../../sims/systems/composite/proved/problems.ts';
+import { countChildrenWithOwnMachine } from '../../../sims/systems/composite/model-checked/small-closure.ts';
+import { faultPairsWith, withSplitAccessIfNeeded } from '../../../sims/systems/composite/proved/faults.ts';
+import { actWithEveryKindOfChild } from '../../../sims/systems/composite/proved/problems.ts';
 import { searchesFor } from '../../../sims/systems/composite/proved/searches.ts';
-import { withoutStops } from '../comparison/composite-settings.ts';
+import { withoutLegalStops } from '../comparison/composite-settings.ts';
 import type { CompositeSetting } from '../search/setting.ts';
 
 export interface SettingGroup {
@@ -35,16 +35,16 @@ const childWords = (children: number): string => (children === 1 ? '1 child' : `
 
 /** The faults have the names that `--allow` takes. A `split` access has three steps: request, effect and response. */
 function faultWords(bounds: CompositeBounds): string {
-  const faults = allowedNames(bounds).join(' + ') || 'no fault';
+  const faults = allowedFaultNames(bounds).join(' + ') || 'no fault';
   return bounds.logAccess === 'split' ? `${faults}, the log in three steps` : faults;
 }
 
 /** The sizes and faults of some searches, in words. */
-export function scopeOf(searches: readonly Pick<CompositeSetting, 'act' | 'bounds'>[]): string {
+export function searchScopeText(searches: readonly Pick<CompositeSetting, 'act' | 'bounds'>[]): string {
   const sizes = [...new Set(searches.map(({ act }) => act.children.length))];
   const scopes = sizes.map((children) => {
     const ofSize = searches.filter(({ act }) => act.children.length === children).map(({ bounds }) => bounds);
-    const names = [...new Set(ofSize.flatMap(allowedNames))];
+    const names = [...new Set(ofSize.flatMap(allowedFaultNames))];
     const [only = FAULT_FREE, ...others] = ofSize;
     if (others.length === 0 || names.length === 0) return `${childWords(children)} and ${faultWords(only)}`;
     return `${childWords(children)} and, in separate searches, ${names.join(', ')}`;
@@ -55,26 +55,29 @@ export function scopeOf(searches: readonly Pick<CompositeSetting, 'act' | 'bound
 function settingOf(judgedBy: 'steps' | 'closure', children: number, bounds: CompositeBounds): CompositeSetting {
   const act = plainAct(children);
   return {
-    name: `${judgedBy === 'closure' ? 'Theorem 2, with ' : ''}${scopeOf([{ act, bounds }])}`,
+    name: `${judgedBy === 'closure' ? 'Theorem 2, with ' : ''}${searchScopeText([{ act, bounds }])}`,
     judgedBy,
     act,
     bounds,
   };
 }
 
-const alone = (setting: CompositeSetting): SettingGroup => ({ covers: scopeOf([setting]), settings: [setting] });
+const alone = (setting: CompositeSetting): SettingGroup => ({
+  covers: searchScopeText([setting]),
+  settings: [setting],
+});
 
 /**
  * Returns the searches with the faults that the change concerns. `focus` has the unusual faults that a changed transition handles. A liveness search fits in
  * memory only with the fewest children.
  */
-export function groupsAround(
+export function groupsForFaultsOfChange(
   draft: Draft,
   focus: readonly string[],
   { rogueActs }: CompositeBounds,
 ): readonly SettingGroup[] {
   if (focus.length === 0) return [];
-  const pairs = pairsAround(focus).map((pair) => ({ ...pair, rogueActs }));
+  const pairs = faultPairsWith(focus).map((pair) => ({ ...pair, rogueActs }));
   const groupOf = (judgedBy: 'steps' | 'closure', children: number, all: readonly CompositeBounds[]): SettingGroup => ({
     covers: `${childWords(children)} and ${focus.join(' or ')} twice, beside one other fault`,
     settings: all.map((bounds) => settingOf(judgedBy, children, bounds)),
@@ -83,7 +86,7 @@ export function groupsAround(
     groupOf('steps', 2, pairs),
     groupOf(
       'closure',
-      Math.max(1, countSpecialChildren(draft)),
+      Math.max(1, countChildrenWithOwnMachine(draft)),
       pairs.filter(({ stops }) => stops === 0),
     ),
   ];
@@ -96,7 +99,7 @@ export function groupsAround(
 export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
   const { refusals, rogueActs } = faults;
   return [
-    ...withBothAccesses(faults, draft).map((bounds) => alone(settingOf('steps', 2, bounds))),
+    ...withSplitAccessIfNeeded(faults, draft).map((bounds) => alone(settingOf('steps', 2, bounds))),
     ...[3, MOST_CHILDREN].map((children) =>
       alone({ ...settingOf('steps', children, { ...FAULT_FREE, refusals, rogueActs }), name: childWords(children) }),
     ),
@@ -106,12 +109,12 @@ export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly Se
 /**
  * Checks liveness with two children, under every two of the faults, then every three, and so on.
  */
-export function combinedFaults(faults: CompositeBounds): readonly SettingGroup[] {
-  const names = allowedNames(faults);
+export function groupsOfCombinedFaults(faults: CompositeBounds): readonly SettingGroup[] {
+  const names = allowedFaultNames(faults);
   const sizes = names.map((_, index) => index + 1).filter((size) => size >= 2);
   return sizes.map((size) => ({
     covers: `2 children and any ${size} of ${names.join(', ')} together`,
-    settings: faultSets(faults, size).map((bounds) => settingOf('closure', 2, bounds)),
+    settings: faultCombinations(faults, size).map((bounds) => settingOf('closure', 2, bounds)),
     isWider: size > 2,
   }));
 }
@@ -121,10 +124,12 @@ export function combinedFaults(faults: CompositeBounds): readonly SettingGroup[]
  * or last child a special machine, and each such machine needs a child that runs it.
  */
 export function closureGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
-  const fewestChildren = Math.max(1, countSpecialChildren(draft));
+  const fewestChildren = Math.max(1, countChildrenWithOwnMachine(draft));
   // The first searches have covered two children with atomic accesses, so only split accesses are new.
-  const splitWithoutFaults = withBothAccesses(FAULT_FREE, draft).filter(({ logAccess }) => logAccess === 'split');
-  const allFaults = withBothAccesses(withoutStops(faults), draft);
+  const splitWithoutFaults = withSplitAccessIfNeeded(FAULT_FREE, draft).filter(
+    ({ logAccess }) => logAccess === 'split',
+  );
+  const allFaults = withSplitAccessIfNeeded(withoutLegalStops(faults), draft);
   return [
     ...splitWithoutFaults.map((bounds) => alone(settingOf('closure', 2, bounds))),
     ...allFaults.map((bounds) => alone(settingOf('closure', fewestChildren, bounds))),
@@ -136,9 +141,9 @@ export function closureGroups(draft: Draft, faults: CompositeBounds): readonly S
  * its own, each kind of child therefore gets a search in which the other children never hear of the composite.
  */
 export function groupsByKindOfChild(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
-  const children = countSpecialChildren(draft) + 1;
+  const children = countChildrenWithOwnMachine(draft) + 1;
   if (children === 1 || faults.losses === 0) return [];
-  const bounds = { ...withoutStops(faults), losses: Math.max(faults.losses, children - 1) };
+  const bounds = { ...withoutLegalStops(faults), losses: Math.max(faults.losses, children - 1) };
   const settings = Array.from({ length: children }, (_, onlyActingChild): CompositeSetting => {
     const setting = settingOf('closure', children, bounds);
     return { ...setting, name: `${setting.name}; only child ${onlyActingChild + 1} acts`, onlyActingChild };
@@ -158,11 +163,11 @@ export function refutationSettings(
   faults: readonly CompositeBounds[],
   focus: readonly string[] = [],
 ): readonly CompositeSetting[] {
-  return searchesFor(draft, everyKindOf(plainAct(1)), faults, focus)
+  return searchesFor(draft, actWithEveryKindOfChild(plainAct(1)), faults, focus)
     .flat()
     .flatMap(({ act, bounds, fairness }): readonly CompositeSetting[] => {
       const optional = act.children.some(({ required }) => !required) ? '; the last child is optional' : '';
-      const name = `${scopeOf([{ act, bounds }])}${optional}`;
+      const name = `${searchScopeText([{ act, bounds }])}${optional}`;
       const safety = { name, judgedBy: 'steps', act, bounds } as const;
       return fairness === undefined
         ? [safety]

@@ -4,13 +4,13 @@
  * in which most repairs are taken back, and the two claims of atomicity are checked there. If one then fails, a
  * bisection finds a repair that the change needs. Repairs interact, so an answer holds only for the checked reading.
  *
- * `withBothAccesses` gives the faults with atomic accesses to the log, and for some drafts also with accesses in three steps. An ambiguity's `tension` says
+ * `withSplitAccessIfNeeded` gives the faults with atomic accesses to the log, and for some drafts also with accesses in three steps. An ambiguity's `tension` says
  * what the passage of the specification leaves open.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import { editedTables } from '../../../model/composite/machines.ts';
-import { BASIC_REPAIRS, REPAIRS, suffixFor } from '../../../model/composite/repairs.ts';
+import { BASIC_REPAIRS, draftNameSuffixFor, REPAIRED_SWITCHES } from '../../../model/composite/repairs.ts';
 import {
   PUBLISHED_SWITCHES,
   REFERENCE_SWITCHES,
@@ -32,17 +32,21 @@ import {
 } from '../../../properties/results/result.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
+import { USUAL_FAULT_BOUNDS, withSplitAccessIfNeeded } from '../../../sims/systems/composite/proved/faults.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { needsGenericEngine } from '../comparison/composite-settings.ts';
-import { type CompositeOptions, genericIn, provableUnder } from '../comparison/generic-comparison.ts';
+import {
+  type CompositeOptions,
+  proverInputUnderFaults,
+  requireGenericEngine,
+} from '../comparison/generic-comparison.ts';
 import type { Pair } from '../comparison/options.ts';
-import { judgeBy } from '../judge/judge.ts';
+import { judgeWithOneCheck } from '../judge/judge.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
 import { type ComparedViolation, checkOfSearches, specialisedSearch } from './search.ts';
 
 /** Reads the author's change again, on top of other values of the switches. */
-export interface Rereading {
+export interface DraftReloader {
   /** The switches that the author has named. They stay as they are. */
   readonly namedSwitches: readonly string[];
   /** `suffix` sets switches as the name of a draft does, such as `+drive_all=false`. */
@@ -64,7 +68,7 @@ const CLAIMS = ['T1', 'NoSplit'];
  * Without the repairs, a child prepares however late it is asked. A COMMIT before all votes would then look safe,
  * unless a child may also refuse to prepare.
  */
-const ALL_TOGETHER: CompositeBounds = { ...USUAL, refusals: true };
+const ALL_TOGETHER: CompositeBounds = { ...USUAL_FAULT_BOUNDS, refusals: true };
 
 const ONE_AT_A_TIME: readonly Faults[] = [
   { name: 'children that refuse', bounds: { ...FAULT_FREE, refusals: true } },
@@ -80,10 +84,10 @@ class Undecided extends Error {}
 class RepairCheck {
   private readonly changed: Draft;
   private readonly takenBack: readonly SwitchName[];
-  private readonly rereading: Rereading;
+  private readonly rereading: DraftReloader;
   private readonly options: Options;
 
-  constructor(changed: Draft, takenBack: readonly SwitchName[], rereading: Rereading, options: Options) {
+  constructor(changed: Draft, takenBack: readonly SwitchName[], rereading: DraftReloader, options: Options) {
     this.changed = changed;
     this.takenBack = takenBack;
     this.rereading = rereading;
@@ -92,7 +96,7 @@ class RepairCheck {
 
   async finding(): Promise<RepairFinding> {
     const reading = this.withoutFirst(this.takenBack.length);
-    const bothAccesses = withBothAccesses(ALL_TOGETHER, reading);
+    const bothAccesses = withSplitAccessIfNeeded(ALL_TOGETHER, reading);
     const isProved = await this.isProved(reading, bothAccesses);
     // With all faults together, a search of the generic engine would not end.
     const isGeneric = needsGenericEngine([this.changed, reading]);
@@ -118,14 +122,14 @@ class RepairCheck {
 
   /** Returns the changed draft with the first `count` repairs taken back, that is, set as in `published`. */
   private withoutFirst(count: number): Draft {
-    const draft = this.rereading.withSuffix(suffixFor(this.takenBack.slice(0, count), PUBLISHED_SWITCHES));
+    const draft = this.rereading.withSuffix(draftNameSuffixFor(this.takenBack.slice(0, count), PUBLISHED_SWITCHES));
     if (!draft.ok) throw new Undecided(`the change cannot be applied to that reading: ${draft.problems[0]?.reason}`);
     return draft.value;
   }
 
   private async isProved(reading: Draft, faults: readonly CompositeBounds[]): Promise<boolean> {
-    const proof = proofCheck((draft: Draft) => provableUnder(draft, faults, this.options));
-    const { answers } = await judgeBy(reading, proof, CLAIMS, this.options);
+    const proof = proofCheck((draft: Draft) => proverInputUnderFaults(draft, faults, this.options));
+    const { answers } = await judgeWithOneCheck(reading, proof, CLAIMS, this.options);
     return answers.every(({ verdict }) => verdict === 'proved');
   }
 
@@ -137,7 +141,7 @@ class RepairCheck {
   ): Promise<SeparatingSchedule | undefined> {
     const act = plainAct(2);
     const search = needsGenericEngine(drafts)
-      ? genericIn(this.options).search(
+      ? requireGenericEngine(this.options).search(
           drafts,
           { name, search: { act, bounds, mode: 'search', onlyOwn: false, ownFaults: false } },
           this.options,
@@ -147,7 +151,7 @@ class RepairCheck {
           { name, judgedBy: 'steps', act, bounds },
           this.options,
         );
-    const { answers } = await judgeBy<ComparedSide, ComparedViolation>(
+    const { answers } = await judgeWithOneCheck<ComparedSide, ComparedViolation>(
       CHANGED,
       checkOfSearches('search', [search]),
       claims,
@@ -202,17 +206,17 @@ class RepairCheck {
 export async function repairsAnswer(
   changed: Draft,
   claims: readonly ClaimAnswer[],
-  rereading: Rereading,
+  rereading: DraftReloader,
   { mostStates, stop, pause, show, generic }: CompositeOptions,
 ): Promise<RepairsAnswer | undefined> {
   const keepsClaim = (id: string): boolean =>
     claims.some((answer) => answer.property === id && isUnderHonestCoordinator(answer) && isKept(answer));
   if (changed.base !== 'reference' || !CLAIMS.every(keepsClaim) || stop()) return undefined;
   const named = [...rereading.namedSwitches, ...Object.keys(changed.mutation?.setting ?? {})];
-  const setByAuthor = REPAIRS.filter(
+  const setByAuthor = REPAIRED_SWITCHES.filter(
     (name) => named.includes(name) || changed.switches[name] !== REFERENCE_SWITCHES[name],
   );
-  const others = REPAIRS.filter((name) => !setByAuthor.includes(name));
+  const others = REPAIRED_SWITCHES.filter((name) => !setByAuthor.includes(name));
   const reading = {
     takenBack: others.filter((name) => !BASIC_REPAIRS.includes(name)),
     remaining: others.filter((name) => BASIC_REPAIRS.includes(name)),

@@ -8,7 +8,12 @@ import type { PropertyId } from '../../../properties/property.ts';
 import type { ComparedSide, SeparatingSchedule } from '../../../properties/results/result.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { type ComparedDraft, separatingSchedule } from '../comparison/separating-schedule.ts';
-import { type CheckFindings, interruptibly, type PlannedCheck, type WorkControl } from '../judge/plan.ts';
+import {
+  type CheckFindings,
+  type PlannedCheck,
+  runUnlessStopped,
+  type StopAndProgressCallbacks,
+} from '../judge/plan.ts';
 import { searchingDraft } from '../search/search.ts';
 import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 
@@ -54,7 +59,7 @@ export const specialisedSearch = (
       { mostStates: options.mostStates, only, until: only },
       (each) => tables.push(each),
     );
-    const { violations, exercised, upTo } = await interruptibly(slices, options);
+    const { violations, exercised, upTo } = await runUnlessStopped(slices, options);
     return {
       violations: violations.map((each) => ({
         steps: each.path.length,
@@ -96,7 +101,7 @@ export function checkOfSearches(
   async function run(
     side: ComparedSide,
     properties: readonly string[],
-    { stop }: WorkControl,
+    { stop }: StopAndProgressCallbacks,
   ): Promise<CheckFindings<ComparedViolation>> {
     const counterexamples: ComparedViolation[] = [];
     const exercised: string[] = [];

@@ -2,7 +2,7 @@
 
 import { ambiguity, clause } from '../../../model/registry/index.ts';
 import { type AffectedClause, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
-import { isTouched } from './touched-events.ts';
+import { isClauseAboutAny } from './touched-events.ts';
 
 /**
  * A clause is affected by a rule that the draft changes, or by a property that the change violates. Rules and properties cite several clauses. A rule affects
@@ -22,7 +22,7 @@ export function affectedClauses({
     ...changedRules.map(({ name, clauses }) => ({ name, clauses })),
     ...violations.map(({ property, clauses, touched }) => ({
       name: property,
-      clauses: clauses.filter((id) => touched === undefined || isTouched(id, touched)),
+      clauses: clauses.filter((id) => touched === undefined || isClauseAboutAny(id, touched)),
     })),
   ];
   const affectedIds = [...new Set(causes.flatMap(({ clauses }) => clauses.slice(0, 1)))];

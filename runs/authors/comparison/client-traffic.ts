@@ -22,7 +22,7 @@ export function clientTrafficIn(trace: readonly Observation[]): ReadonlyMap<numb
 const ANSWER_TO_CLIENT = new RegExp(`[:;] sends [^;]* to ${LOG_CLIENT} \\d+$`);
 const ONLY_RECEIVES = new RegExp(` from ${LOG_CLIENT} \\d+$`);
 
-export function withFoldedTraffic(timeline: Timeline, trace: readonly Observation[]): Timeline {
+export function withClientTrafficCollapsed(timeline: Timeline, trace: readonly Observation[]): Timeline {
   const traffic = clientTrafficIn(trace);
   const events = timeline.events.map((event) => {
     const observation = traffic.get(event.seq);

@@ -19,9 +19,9 @@ import { scenariosWithin } from '../../../sims/systems/composite/proved/scenario
 import { type CompositePlan, CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import type { ClaimSearch, ClaimViolation, SearchFindings } from '../claims/search.ts';
-import { withFile } from './failure-files.ts';
+import { withFailureFile } from './failure-files.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
-import { sideBySide } from './side-by-side.ts';
+import { counterexampleBesideOtherDraft } from './side-by-side.ts';
 
 const RUNS_PER_DRAFT = 4_000;
 
@@ -33,7 +33,7 @@ const withoutOwnProperties = ({ open: _, ...draft }: Draft): Draft => draft;
 /** For each property, in the order of `PROPERTIES`: the runs that have violated it, and how often it was exercised. */
 type RunTotals = BlockResult;
 
-export class ComparedRuns implements ClaimSearch {
+export class SeededRunsOfBothDrafts implements ClaimSearch {
   readonly name = 'seeded runs';
   private readonly runner: JobRunner;
   private readonly drafts: Pair<Draft>;
@@ -96,8 +96,15 @@ export class ComparedRuns implements ClaimSearch {
       trace: traceUntilViolation(failingRun, violation),
     };
     const setting = `seeded runs, ${scenario.name}`;
-    const shown = { property: id, rule, clauses, falls: side, setting, ...sideBySide(violating, otherRun) };
-    const run = withFile(shown, shrunk.failure, shrunk.summary.replay);
+    const shown = {
+      property: id,
+      rule,
+      clauses,
+      falls: side,
+      setting,
+      ...counterexampleBesideOtherDraft(violating, otherRun),
+    };
+    const run = withFailureFile(shown, shrunk.failure, shrunk.summary.replay);
     return { steps: shrunk.summary.steps, run, failsInBoth: otherRun.violations.some((each) => each.property === id) };
   }
 }

@@ -4,15 +4,15 @@
  */
 
 import { type OutlineChange, withoutRows } from '../../../model/machine/outline-changes.ts';
-import type { Unreachable } from '../../../model/machine/unreachable.ts';
+import type { UnreachableEventsByMachine } from '../../../model/machine/unreachable.ts';
 import { property } from '../../../properties/registry.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type { ChangedRule, ClaimAnswer, ComparisonResult, RepairsAnswer } from '../../../properties/results/result.ts';
 import { BASELINE, CHANGED, isUnderHonestCoordinator } from '../../../properties/results/result.ts';
-import { FURTHER_CLAIMS } from '../../../properties/theorems.ts';
-import { answerClaims, type ClaimPlan, withShownRun } from '../claims/claims.ts';
+import { CLAIMS_AS_SEVERE_AS_SPLIT } from '../../../properties/theorems.ts';
+import { answerClaims, type ClaimPlan, withFirstBrokenClaimMarked } from '../claims/claims.ts';
 import { KnownEvidence } from '../judge/evidence.ts';
-import { WrittenTransitions } from '../judge/written-transitions.ts';
+import { EditedTransitionCoverage } from '../judge/written-transitions.ts';
 import { affectedClauses } from './affected-clauses.ts';
 import { brokenFurtherClaims, differenceOf, lostProofsOf } from './difference.ts';
 import { type ComparedEvidence, type DraftJudgment, judgeDraft, type PropertyPlan } from './judgment.ts';
@@ -25,7 +25,7 @@ export interface ComparisonPlan {
   /** A change under which nothing commits keeps the claims vacuously, so this is asked first. Only composites have it. */
   preventsEveryCommit?(): Promise<boolean>;
   /** Present if the engine has no tables, in which the transitions of the change could be tracked. */
-  readonly written?: WrittenTransitions | undefined;
+  readonly written?: EditedTransitionCoverage | undefined;
   readonly claims: ClaimPlan;
   /** Whether atomicity depends on our repairs of the specification. Only composites have it. */
   repairs?(claims: readonly ClaimAnswer[]): Promise<RepairsAnswer | undefined>;
@@ -37,7 +37,7 @@ export interface DraftChange {
   readonly transitions: readonly OutlineChange[];
   readonly rules: readonly ChangedRule[];
   /** The handlers that the changed draft declares never to be triggered. */
-  readonly unreachable?: Unreachable | undefined;
+  readonly unreachable?: UnreachableEventsByMachine | undefined;
 }
 
 /** A changed transition lists its rows in the machine's transition table, which a result does not need. */
@@ -66,7 +66,10 @@ export async function compareDrafts(
   const result = {
     ...answered,
     ...difference,
-    claims: [...answered.claims, ...(hasRun ? further : withShownRun(further, FURTHER_CLAIMS))],
+    claims: [
+      ...answered.claims,
+      ...(hasRun ? further : withFirstBrokenClaimMarked(further, CLAIMS_AS_SEVERE_AS_SPLIT)),
+    ],
     transitions: forResult(change.transitions),
     changedRules: change.rules,
     ...(isComplete && hasProofs && options.comparesProofs && { lostProofs: lostProofsOf(judgments, answered.claims) }),
@@ -87,8 +90,11 @@ async function judgeClaims(
   const preventsEveryCommit = (await plan.preventsEveryCommit?.()) === true;
   if (preventsEveryCommit) options.onNoCommit?.();
 
-  const written = plan.written ?? new WrittenTransitions(change.transitions, change.unreachable);
-  const claims = withShownRun(await answerClaims(plan.claims, options, written, known), plan.claims.theorems);
+  const written = plan.written ?? new EditedTransitionCoverage(change.transitions, change.unreachable);
+  const claims = withFirstBrokenClaimMarked(
+    await answerClaims(plan.claims, options, written, known),
+    plan.claims.theorems,
+  );
   // The searches end early once every claim of safety is broken, and then show nothing about what can be reached.
   const isSomeClaimUnbroken =
     !options.stop() &&

@@ -5,7 +5,7 @@
 
 import { changedTransitions, unexercisedChangeText } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { MACHINES, machineOf } from '../../../model/composite/machines.ts';
+import { MACHINE_KINDS, machineOf } from '../../../model/composite/machines.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
@@ -16,14 +16,14 @@ import type { JobRunner } from '../../workers/jobs.ts';
 import {
   compositeClaimPlan,
   preventsEveryCommit,
-  provableIn,
+  proverInputOf,
   searchesWithoutProof,
 } from '../claims/composite-claims.ts';
-import { type Rereading, repairsAnswer } from '../claims/repairs.ts';
-import { ComparedRuns } from './compared-runs.ts';
+import { type DraftReloader, repairsAnswer } from '../claims/repairs.ts';
+import { SeededRunsOfBothDrafts } from './compared-runs.ts';
 import type { ComparisonPlan } from './comparison.ts';
 import { compositeSettings, needsGenericEngine } from './composite-settings.ts';
-import { type CompositeOptions, genericIn } from './generic-comparison.ts';
+import { type CompositeOptions, requireGenericEngine } from './generic-comparison.ts';
 import type { PropertyPlan } from './judgment.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import { type Survey, specialisedSurvey } from './surveys.ts';
@@ -35,14 +35,14 @@ export function compositePlan(
   runner: JobRunner,
   drafts: Pair<Draft>,
   options: CompositeOptions,
-  rereading?: Rereading,
+  rereading?: DraftReloader,
 ): ComparisonPlan {
   const [baseline, changed] = drafts;
-  const seededRuns = new ComparedRuns(runner, drafts, options);
+  const seededRuns = new SeededRunsOfBothDrafts(runner, drafts, options);
   return {
     about: { drafts: [baseline.name, changed.name], children: options.children },
     preventsEveryCommit: () => preventsEveryCommit(drafts, options),
-    written: needsGenericEngine(drafts) ? genericIn(options).written(changed) : undefined,
+    written: needsGenericEngine(drafts) ? requireGenericEngine(options).written(changed) : undefined,
     claims: compositeClaimPlan(drafts, seededRuns, options),
     repairs: async (claims) => rereading && repairsAnswer(changed, claims, rereading, options),
     properties: propertyPlan(runner, drafts, seededRuns, options),
@@ -57,13 +57,14 @@ export const ownPropertiesOf = (drafts: Pair<Draft>): readonly string[] => [
 function propertyPlan(
   runner: JobRunner,
   drafts: Pair<Draft>,
-  seededRuns: ComparedRuns,
+  seededRuns: SeededRunsOfBothDrafts,
   options: CompositeOptions,
 ): PropertyPlan {
   const own = ownPropertiesOf(drafts);
   const isGeneric = needsGenericEngine(drafts);
   const onlyOwn = !isGeneric;
-  const generic = isGeneric || own.length > 0 ? genericIn(options).survey(drafts, options, onlyOwn) : undefined;
+  const generic =
+    isGeneric || own.length > 0 ? requireGenericEngine(options).survey(drafts, options, onlyOwn) : undefined;
   const genericFor = (id: string) => (isGeneric || own.includes(id) ? generic : undefined);
   return {
     properties: [...PROPERTIES.map(({ id }) => id), ...own],
@@ -72,8 +73,8 @@ function propertyPlan(
       genericFor(id)?.isClaimed(side, id) ?? isRequired(property(id as PropertyId), drafts[side]),
     whyUnjudged: (side, id) => genericFor(id)?.whyUnjudged(side, id),
     surveys: [...(isGeneric ? [] : [surveyOfTables(runner, drafts, options)]), ...(generic ? [generic] : [])],
-    seededRuns: isGeneric ? genericIn(options).seededRuns(drafts, options) : seededRuns,
-    provableOf: (side) => provableIn(drafts[side], options),
+    seededRuns: isGeneric ? requireGenericEngine(options).seededRuns(drafts, options) : seededRuns,
+    provableOf: (side) => proverInputOf(drafts[side], options),
     ...searchesWithoutProof(drafts, options),
   };
 }
@@ -99,12 +100,12 @@ function surveyOfTables(runner: JobRunner, drafts: Pair<Draft>, options: Compari
 }
 
 /**
- * Computes every transition of the draft's machines in advance (`closed`), so that the searches need not each do so. The tables go
+ * Computes every transition of the draft's machines in advance (`toCompleteTable`), so that the searches need not each do so. The tables go
  * into `written`, where a draft keeps the machines of its file.
  */
 function withCompleteTables(draft: Draft): Draft {
   const machines = Object.fromEntries(
-    MACHINES.map((kind) => [kind, new MachineTable(machineOf(draft, kind)).closed()] as const),
+    MACHINE_KINDS.map((kind) => [kind, new MachineTable(machineOf(draft, kind)).toCompleteTable()] as const),
   );
   return { ...draft, written: { from: draft.name, rules: [], ...draft.written, machines } };
 }

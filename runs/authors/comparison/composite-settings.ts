@@ -5,7 +5,10 @@ import { fairnessOf } from '../../../sims/systems/composite/fairness.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { settingsFor } from '../../../sims/systems/composite/model-checked/settings.ts';
-import { CUT_OFF, countKindsOfChildren } from '../../../sims/systems/composite/model-checked/small-closure.ts';
+import {
+  countKindsOfChildren,
+  UNREACHABLE_LOG_SETTING,
+} from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import type { CompositeSetting } from '../search/setting.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 
@@ -19,7 +22,7 @@ export const needsGenericEngine = (drafts: Pair<Draft>): boolean => drafts.some(
 export const hasOneComposite = ({ bounds }: CompositeSetting): boolean => bounds.composites === 1;
 
 /** A `stop` is a legal order that forbids a child to post. Theorem 2 (closure) assumes that there is none (assumption A4). */
-export const withoutStops = (bounds: CompositeBounds): CompositeBounds => ({ ...bounds, stops: 0 });
+export const withoutLegalStops = (bounds: CompositeBounds): CompositeBounds => ({ ...bounds, stops: 0 });
 
 export function compositeSettings(drafts: Pair<Draft>, options: ComparisonOptions): readonly CompositeSetting[] {
   return [...safetySettings(drafts, options), ...livenessSettings(drafts, options)];
@@ -43,7 +46,7 @@ function livenessSettings(drafts: Pair<Draft>, { allowed }: ComparisonOptions): 
     name: 'Theorem 2, at two children',
     judgedBy: 'closure',
     act: plainAct(2),
-    bounds: allowed === undefined ? { ...FAULT_FREE, coordinatorCrashes: 1 } : withoutStops(allowed),
+    bounds: allowed === undefined ? { ...FAULT_FREE, coordinatorCrashes: 1 } : withoutLegalStops(allowed),
   };
   if (allowed !== undefined || !drafts.some(letsLogIgnoreOneParty)) return [twoChildren];
   const unreachableLog: CompositeSetting = {
@@ -51,7 +54,7 @@ function livenessSettings(drafts: Pair<Draft>, { allowed }: ComparisonOptions): 
     judgedBy: 'closure',
     // A draft may give its first or last child another machine, and each such machine needs a child that runs it.
     act: plainAct(countKindsOfChildren(drafts)),
-    bounds: { ...FAULT_FREE, ...CUT_OFF.bounds },
+    bounds: { ...FAULT_FREE, ...UNREACHABLE_LOG_SETTING.bounds },
   };
   return [twoChildren, unreachableLog];
 }

@@ -14,15 +14,18 @@ import {
   type LostProof,
   type SeparatingSchedule,
 } from '../../../properties/results/result.ts';
-import { FURTHER_CLAIMS } from '../../../properties/theorems.ts';
-import { isWorse } from '../../../reports/comparison-checks.ts';
+import { CLAIMS_AS_SEVERE_AS_SPLIT } from '../../../properties/theorems.ts';
+import { isWorseInChangedDraft } from '../../../reports/comparison-checks.ts';
 import type { DraftJudgment, JudgedProperty } from './judgment.ts';
 import type { Pair } from './options.ts';
 
 export type Difference = Pick<ComparisonResult, 'settings' | 'properties' | 'schedules'>;
 
 /** The lengths of two counterexamples say something only if each is a shortest one of the same searches. */
-export function changeBetween([before, now]: Pair<ComparedVerdict>, areShortest: boolean): ComparedProperty['change'] {
+export function changeOfVerdict(
+  [before, now]: Pair<ComparedVerdict>,
+  areShortest: boolean,
+): ComparedProperty['change'] {
   if (before.verdict !== 'violated') return now.verdict === 'violated' ? 'broken' : 'same';
   if (now.verdict !== 'violated') return now.verdict === 'not judged' ? 'same' : 'repaired';
   if (!areShortest || before.steps === null || now.steps === null || before.steps === now.steps) return 'same';
@@ -56,8 +59,11 @@ function compareProperty(
     ? ([asViolated(before.verdict), asViolated(now.verdict)] as const)
     : ([before.verdict, withVacuity(now, before)] as const);
   const areShortest = judged.every(({ violation }) => violation?.isShortest === true);
-  const row = { property, verdicts, change: changeBetween(verdicts, areShortest) };
-  return { row, run: row.change === 'same' ? undefined : judged[isWorse(row) ? CHANGED : BASELINE].violation?.run };
+  const row = { property, verdicts, change: changeOfVerdict(verdicts, areShortest) };
+  return {
+    row,
+    run: row.change === 'same' ? undefined : judged[isWorseInChangedDraft(row) ? CHANGED : BASELINE].violation?.run,
+  };
 }
 
 const asViolated = ({ claimed, steps }: ComparedVerdict): ComparedVerdict => ({
@@ -92,9 +98,9 @@ export function lostProofsOf(
   return [...ofClaims, ...ofOthers];
 }
 
-/** `FURTHER_CLAIMS` are guarantees besides the theorems. They have no searches of their own, and get an answer only if the change breaks them. */
+/** `CLAIMS_AS_SEVERE_AS_SPLIT` are guarantees besides the theorems. They have no searches of their own, and get an answer only if the change breaks them. */
 export function brokenFurtherClaims({ properties, schedules }: Difference): readonly ClaimAnswer[] {
-  return FURTHER_CLAIMS.flatMap(({ name: claim, statement, property }): readonly ClaimAnswer[] => {
+  return CLAIMS_AS_SEVERE_AS_SPLIT.flatMap(({ name: claim, statement, property }): readonly ClaimAnswer[] => {
     const row = properties.find((each) => each.property === property);
     const run = schedules.find((each) => each.property === property);
     if (row?.change !== 'broken' || run === undefined || !row.verdicts[CHANGED].claimed) return [];

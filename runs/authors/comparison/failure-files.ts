@@ -10,7 +10,7 @@ const FILE = Symbol('failure file');
 
 type Carrying = SeparatingSchedule & { readonly [FILE]?: FailureFile };
 
-export const withFile = (run: SeparatingSchedule, file: FailureFile, replay: string): SeparatingSchedule =>
+export const withFailureFile = (run: SeparatingSchedule, file: FailureFile, replay: string): SeparatingSchedule =>
   ({ ...run, replay, [FILE]: file }) as Carrying;
 
 /** The files of all runs that the result shows. */

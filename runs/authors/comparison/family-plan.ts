@@ -8,7 +8,7 @@ import type { FamilyDraft } from '../../../model/family/family.ts';
 import { monitorSettingsFor } from '../../../properties/property.ts';
 import type { ComparedSide } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
-import type { Provable } from '../../../sims/prover/provable.ts';
+import type { ProverInput } from '../../../sims/prover/provable.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import { ClaimChecks } from '../claims/claims.ts';
 import { specialisedSearch } from '../claims/search.ts';
@@ -30,7 +30,7 @@ export interface FamilyComparison {
   /** Says in words what a proof covers. */
   readonly proofCovers?: string;
   /** The prover's input for each draft. It is absent if the prover does not take this family. */
-  readonly provables?: Pair<Provable>;
+  readonly provables?: Pair<ProverInput>;
 }
 
 /** A result counts the children of a composite, and a family has none. */

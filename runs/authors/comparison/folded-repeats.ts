@@ -13,7 +13,7 @@ function repeatsAt(texts: readonly string[], start: number, length: number): num
 }
 
 /** `noteStep` makes the step that stands for the repeats. */
-export function withFoldedRepeats<Step extends { readonly text: string }>(
+export function withRepeatedStepsCollapsed<Step extends { readonly text: string }>(
   steps: readonly Step[],
   noteStep: (text: string) => Step,
 ): readonly Step[] {

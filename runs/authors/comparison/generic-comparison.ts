@@ -2,18 +2,18 @@
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import type { Provable } from '../../../sims/prover/provable.ts';
+import type { ProverInput } from '../../../sims/prover/provable.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import type { ClaimSearch } from '../claims/search.ts';
-import type { WrittenTransitions } from '../judge/written-transitions.ts';
+import type { EditedTransitionCoverage } from '../judge/written-transitions.ts';
 import type { PropertyPlan } from './judgment.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import type { Survey } from './surveys.ts';
 
 /** A setup is the generic engine's form of a setting. Its `mode` takes the place of the setting's `judgedBy`. */
-export interface Setup {
+export interface GenericSearchSetting {
   readonly name: string;
   readonly search: {
     readonly act: Act;
@@ -33,18 +33,18 @@ export type GenericSurvey = Survey & Required<Pick<PropertyPlan, 'isClaimed' | '
 /** A `ClaimSearch` is a way to look for violations that has not run yet: the caller runs it for one draft at a time. */
 export interface GenericComparison {
   /** Begins to track which of the transitions of the draft's file the generic engine takes. */
-  written(draft: Draft): WrittenTransitions;
+  written(draft: Draft): EditedTransitionCoverage;
   /** Describes a draft to the prover, as `provableComposite` does for one that has tables. */
   readonly provable: typeof provableComposite;
   /** Lists the searches to make, for safety and for liveness. Each is made on both drafts. */
-  setups(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[];
+  setups(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly GenericSearchSetting[];
   /**
    * Prepares the model checker's search of one setup. Of the options, `allowed` has the faults of `--allow`, `stop` says
    * whether the user has interrupted the comparison, and `pause` is awaited between two slices of work.
    */
   search(
     drafts: Pair<Draft>,
-    setup: Setup,
+    setup: GenericSearchSetting,
     options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'allowed'>,
   ): ClaimSearch;
   /** Prepares simulated runs, which mix the faults that the searches take one kind at a time. */
@@ -59,17 +59,17 @@ export interface CompositeOptions extends ComparisonOptions {
   readonly focus?: readonly string[];
 }
 
-export function genericIn({ generic }: Pick<CompositeOptions, 'generic'>): GenericComparison {
+export function requireGenericEngine({ generic }: Pick<CompositeOptions, 'generic'>): GenericComparison {
   if (generic === undefined) throw new RangeError('these drafts need the generic engine');
   return generic;
 }
 
 /** The prover generalises from one child to any number of children. */
-export function provableUnder(
+export function proverInputUnderFaults(
   draft: Draft,
   faults: readonly CompositeBounds[],
   options: Pick<CompositeOptions, 'generic'>,
-): Provable {
-  const provable = draft.written?.isOpen === true ? genericIn(options).provable : provableComposite;
+): ProverInput {
+  const provable = draft.written?.isOpen === true ? requireGenericEngine(options).provable : provableComposite;
   return provable(draft, plainAct(1), faults);
 }

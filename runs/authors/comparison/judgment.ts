@@ -6,7 +6,7 @@
  */
 
 import type { ComparedSide, ComparedVerdict } from '../../../properties/results/result.ts';
-import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
+import { isAttempted, type ProverInput } from '../../../sims/prover/provable.ts';
 import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from '../claims/search.ts';
 import type { KnownEvidence } from '../judge/evidence.ts';
 import { judge } from '../judge/judge.ts';
@@ -28,7 +28,7 @@ export interface PropertyPlan {
   /** They judge the properties that need a clock, and mix the faults that a survey takes one kind at a time. */
   readonly seededRuns?: (ClaimSearch & { runsOf?(side: ComparedSide): number | undefined }) | undefined;
   /** Absent if the prover does not take this kind of model. */
-  readonly provableOf?: ((side: ComparedSide) => Provable) | undefined;
+  readonly provableOf?: ((side: ComparedSide) => ProverInput) | undefined;
   /** The searches with more children, or other kinds of them, than the surveys have. A proof would have covered those. */
   readonly otherChildren?: readonly ClaimSearch[];
   /** The searches that combine or repeat the faults which a survey takes one kind at a time. A proof would have covered those too. */
@@ -52,7 +52,7 @@ export interface DraftJudgment {
 }
 
 /** Says which properties get the costly checks. `proves` selects those to prove, and `refutes` those to search for a counterexample after a failed proof. */
-export interface Effort {
+export interface CostlyCheckSelection {
   proves(property: string): boolean;
   refutes(property: string): boolean;
   /** Whether the properties that the prover does not take get the searches with other children and faults. */
@@ -68,7 +68,7 @@ type SurveyCheck = PlannedCheck<ComparedSide, ComparedViolation, SurveyFindings>
 export async function judgeDraft(
   side: ComparedSide,
   plan: PropertyPlan,
-  effort: Effort,
+  effort: CostlyCheckSelection,
   known: ComparedEvidence,
   options: ComparisonOptions,
 ): Promise<DraftJudgment> {
@@ -144,7 +144,11 @@ const seededRunChecks = ({ seededRuns }: PropertyPlan): readonly ComparisonCheck
         },
       ];
 
-function proofOfProperties(provable: Provable, { proves }: Effort, { show }: ComparisonOptions): ComparisonCheck {
+function proofOfProperties(
+  provable: ProverInput,
+  { proves }: CostlyCheckSelection,
+  { show }: ComparisonOptions,
+): ComparisonCheck {
   const { role, run } = proofCheck<ComparedSide, ComparedViolation>(() => provable);
   return {
     role,
@@ -163,7 +167,7 @@ function proofOfProperties(provable: Provable, { proves }: Effort, { show }: Com
  */
 function checksWithoutProof(
   { otherChildren = [], otherFaults = [], own = [] }: PropertyPlan,
-  { refutes, searchesOpen }: Effort,
+  { refutes, searchesOpen }: CostlyCheckSelection,
   { show }: ComparisonOptions,
 ): readonly ComparisonCheck[] {
   const onSearch = (name: string): void => show?.(`Searching the rules that have no proof (${name})`);
@@ -189,7 +193,7 @@ function checksWithoutProof(
 }
 
 /** The prover is not given a property that the draft does not claim. */
-function whyNotAttempted(provable: Provable, id: string): string | undefined {
+function whyNotAttempted(provable: ProverInput, id: string): string | undefined {
   const property = provable.system.properties.find((each) => each.id === id);
   return property === undefined || isAttempted(provable, id) ? undefined : (provable.unclaimed(property) ?? undefined);
 }

@@ -13,8 +13,8 @@ import {
   isUnderHonestCoordinator,
   type LostProof,
 } from '../../../properties/results/result.ts';
-import { isBrokenByDishonesty, isWorse } from '../../../reports/comparison-checks.ts';
-import { NO_COMMIT, neverTakenText } from '../../../reports/text/change-notes.ts';
+import { isBrokenByDishonestCoordinator, isWorseInChangedDraft } from '../../../reports/comparison-checks.ts';
+import { NO_COMMIT_NOTE, neverTakenText } from '../../../reports/text/change-notes.ts';
 import { DISHONEST_COORDINATOR } from '../../../reports/text/claims.ts';
 import type { ComparisonOptions } from './options.ts';
 
@@ -25,8 +25,8 @@ function missingProofOf(claim: ClaimAnswer, { drafts, properties }: ComparisonRe
   const { claim: name, property, verdict, lostProof } = claim;
   const isHonest = isUnderHonestCoordinator(claim);
   const failsComparison = isHonest
-    ? properties.some((each) => each.property === property && isWorse(each))
-    : isBrokenByDishonesty(claim);
+    ? properties.some((each) => each.property === property && isWorseInChangedDraft(each))
+    : isBrokenByDishonestCoordinator(claim);
   const why = verdict === 'broken' ? `it is broken, as it is in ${drafts[BASELINE]}` : lostProof;
   if (why === undefined || failsComparison) return [];
   const subject = isHonest ? property : DISHONEST_COORDINATOR;
@@ -56,7 +56,7 @@ export function comparisonRemarks(
   );
   const unclaimed = properties.filter(({ change, verdicts }) => change === 'broken' && !verdicts[CHANGED].claimed);
   return [
-    ...(result.preventsEveryCommit === true ? [remark('no-commit', NO_COMMIT)] : []),
+    ...(result.preventsEveryCommit === true ? [remark('no-commit', NO_COMMIT_NOTE)] : []),
     ...claims.filter(({ required }) => required).flatMap((claim) => missingProofOf(claim, result)),
     ...lostProofRemarks(lostOthers, drafts[BASELINE]),
     ...unclaimed

@@ -14,17 +14,17 @@ import { violationTimeline } from '../../../properties/timeline.ts';
 import { divergenceOf } from '../../../sims/model-checker/counterexamples/divergence.ts';
 import { replayCommand } from '../../../sims/model-checker/counterexamples/failure.ts';
 import type { TracedPath } from '../../../sims/model-checker/counterexamples/path.ts';
-import type { CheckedSystem } from '../../../sims/model-checker/counterexamples/timeline.ts';
+import type { SystemWithProperties } from '../../../sims/model-checker/counterexamples/timeline.ts';
 import { savedPathOfSearch } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import type { ViolatingPath } from '../search/search.ts';
-import { type NamedSetting, propertiesCheckedIn, searchableIn } from '../search/setting.ts';
-import { withFile } from './failure-files.ts';
+import { modelCheckerInputOf, type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
+import { withFailureFile } from './failure-files.ts';
 import type { Pair } from './options.ts';
-import { sideBySide } from './side-by-side.ts';
+import { counterexampleBesideOtherDraft } from './side-by-side.ts';
 
 /** One of the two drafts, with the properties that are checked in it. */
-export interface ComparedDraft extends CheckedSystem {
+export interface ComparedDraft extends SystemWithProperties {
   readonly draft: Draft | FamilyDraft;
   isRequired(property: Property): boolean;
 }
@@ -41,26 +41,26 @@ export function separatingSchedule(
   const { properties, judgement } = sides[failingSide];
   const timeline = violationTimeline(trace, { property: property(id), properties, judgement, clock: 'steps' });
   const { draft } = sides[failingSide];
-  const file = savedPathOfSearch(draft.name, searchableIn(draft, setting), id, path, endless.length > 0);
+  const file = savedPathOfSearch(draft.name, modelCheckerInputOf(draft, setting), id, path, endless.length > 0);
   const run = {
     property: id,
     rule,
     clauses,
     falls: failingSide,
     setting: setting.name,
-    ...sideBySide(
+    ...counterexampleBesideOtherDraft(
       { property: id, end, timeline, trace, endless: endless.map(withoutMessageFields) },
       { trace: traceInOtherDraft },
     ),
   };
-  return withFile(run, file, replayCommand(file.id, draft));
+  return withFailureFile(run, file, replayCommand(file.id, draft));
 }
 
 /**
  * Returns the observations that both drafts share, followed by those of the first step that `other` takes differently.
  */
 function replayedTrace(path: TracedPath, other: ComparedDraft, setting: NamedSetting): readonly Observation[] {
-  const model = searchableIn(other.draft, setting);
+  const model = modelCheckerInputOf(other.draft, setting);
   const space = new StateSpace(model.assembly(propertiesCheckedIn(setting)));
   const divergence = divergenceOf(space, path, model.nameOf);
   const divergedSteps = path.steps.slice(divergence?.common ?? path.steps.length);

@@ -11,10 +11,10 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { type PrintedStep, timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
-import { clientTrafficIn, withFoldedTraffic } from './client-traffic.ts';
-import { withFoldedRepeats } from './folded-repeats.ts';
-import { endOfRun, type RunEnd, stuckText } from './stuck-children.ts';
-import { touchedBy } from './touched-events.ts';
+import { clientTrafficIn, withClientTrafficCollapsed } from './client-traffic.ts';
+import { withRepeatedStepsCollapsed } from './folded-repeats.ts';
+import { endOfRun, type RunEnd, stuckChildrenText } from './stuck-children.ts';
+import { eventNamesAndCodesIn } from './touched-events.ts';
 
 interface Violating {
   readonly timeline: Timeline;
@@ -29,7 +29,7 @@ interface Violating {
 }
 
 /** The same schedule under the other draft. */
-export interface Replayed {
+export interface RunInOtherDraft {
   readonly trace: readonly Observation[];
   /** What the engine can say of how that draft goes on. */
   readonly ending?: string;
@@ -74,13 +74,13 @@ function touchedAfter(
 ): readonly string[] {
   const from =
     sharedEvents === violatingTrace.length && sharedEvents >= otherTrace.length ? 0 : Math.max(0, sharedEvents - 1);
-  return touchedBy([...violatingTrace.slice(from), ...otherTrace.slice(from)]);
+  return eventNamesAndCodesIn([...violatingTrace.slice(from), ...otherTrace.slice(from)]);
 }
 
 type Line = Pick<PrintedStep, 'text' | 'from' | 'to' | 'isMarked'> & Partial<Pick<PrintedStep, 'number'>>;
 
 const noteLine = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
-const folded = (lines: readonly Line[]): readonly Line[] => withFoldedRepeats(lines, noteLine);
+const folded = (lines: readonly Line[]): readonly Line[] => withRepeatedStepsCollapsed(lines, noteLine);
 
 /** Makes the events with these indexes appear as steps, even those that a schedule usually leaves out, such as alerts. */
 function withEventsShown(seqs: readonly number[], timeline: Timeline): Timeline {
@@ -101,9 +101,9 @@ function comparable(trace: readonly Observation[], composite: string): readonly 
  * `marked` has the indexes of the steps that show the violation. `parting` says how many steps are `common` to both
  * drafts, and what the other draft does `instead`. A timeline `goesOn` if the violation lies after its last event.
  */
-export function sideBySide(
+export function counterexampleBesideOtherDraft(
   { timeline, trace, endless = [], property, end }: Violating,
-  other: Replayed,
+  other: RunInOtherDraft,
 ): Pick<SeparatingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite' | 'touched'> {
   const composite = trace.at(-1)?.composite ?? '';
   const [violatingTrace, otherTrace] = [comparable(trace, composite), comparable(other.trace, composite)];
@@ -112,11 +112,11 @@ export function sideBySide(
   const firstOwnSeq = violatingTrace[sharedEvents]?.seq ?? Number.POSITIVE_INFINITY;
   // The observation `held` says that a child has entered HOLD.
   const holds = violatingTrace.filter(({ type }) => type === 'held').map(({ seq }) => seq);
-  const shown = withEventsShown([firstOwnSeq, ...holds], withFoldedTraffic(timeline, trace));
+  const shown = withEventsShown([firstOwnSeq, ...holds], withClientTrafficCollapsed(timeline, trace));
   const steps = timelineSteps(shown);
   const sharedSteps = steps.filter(({ events }) => events.every((seq) => seq < firstOwnSeq)).length;
   const leading = [...steps, ...endless.map(noteLine)];
-  const stuck = property === CLOSURE ? stuckText(violatingTrace, end ?? endOfRun(timeline, trace)) : undefined;
+  const stuck = property === CLOSURE ? stuckChildrenText(violatingTrace, end ?? endOfRun(timeline, trace)) : undefined;
   const violation = leading
     .splice(-1)
     .map((line) => (stuck === undefined ? line : { ...line, text: `${line.text}. In the end, ${stuck}` }));

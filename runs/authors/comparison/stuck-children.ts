@@ -4,7 +4,12 @@
  */
 
 import type { Observation } from '../../../model/observation.ts';
-import { type ChildFacts, childAfter, isPromised, NEW_CHILD } from '../../../properties/composite/promise.ts';
+import {
+  type ChildFacts,
+  childFactsAfter,
+  INITIAL_CHILD_FACTS,
+  isPromiseStillOpen,
+} from '../../../properties/composite/promise.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 
 export interface RunEnd {
@@ -26,13 +31,14 @@ function childrenWithOpenPromises(trace: readonly Observation[]): readonly strin
   const facts = new Map<string, ChildFacts>();
   for (const observation of trace) {
     const { child } = observation;
-    if (child !== undefined) facts.set(child, childAfter(facts.get(child) ?? NEW_CHILD, observation, 'model'));
+    if (child !== undefined)
+      facts.set(child, childFactsAfter(facts.get(child) ?? INITIAL_CHILD_FACTS, observation, 'model'));
   }
-  return [...facts].flatMap(([child, own]) => (isPromised(own) ? [child] : []));
+  return [...facts].flatMap(([child, own]) => (isPromiseStillOpen(own) ? [child] : []));
 }
 
 /** Undefined if the run names no child. */
-export function stuckText(trace: readonly Observation[], { states, hasNoTimers }: RunEnd): string | undefined {
+export function stuckChildrenText(trace: readonly Observation[], { states, hasNoTimers }: RunEnd): string | undefined {
   const stateOf = (child: string): string => (states[child] === undefined ? '' : ` in the state ${states[child]}`);
   const stuck = childrenWithOpenPromises(trace).map(
     (child) => `${child} is stuck${stateOf(child)} with its reservation`,

@@ -7,7 +7,7 @@ import type { ChangedTransition } from '../../../model/composite/changed-transit
 import type { PropertyId } from '../../../properties/property.ts';
 import type { ComparedSide } from '../../../properties/results/result.ts';
 import { mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
-import type { SentDraft } from '../../../sims/system.ts';
+import type { DraftForThread } from '../../../sims/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import { type ComparedViolation, TOO_MANY_STATES } from '../claims/search.ts';
 import type { CheckFindings } from '../judge/plan.ts';
@@ -38,7 +38,7 @@ export interface Survey {
 export interface SpecialisedSurvey {
   readonly sides: Pair<ComparedDraft>;
   /** The draft in the form that a worker thread takes. */
-  sent(side: ComparedSide): SentDraft;
+  sent(side: ComparedSide): DraftForThread;
   readonly settings: readonly NamedSetting[];
   /** The transitions in which the drafts differ. Each result says whether its search has taken one of them. */
   readonly changes?: readonly ChangedTransition[];

@@ -51,11 +51,11 @@ const codesOf = (observation: Observation): readonly string[] =>
   'code' in observation && typeof observation.code === 'string' ? [observation.code] : [];
 
 /** The registry's events and the error codes that occur among the observations. */
-export const touchedBy = (observations: readonly Observation[]): readonly string[] =>
+export const eventNamesAndCodesIn = (observations: readonly Observation[]): readonly string[] =>
   [...new Set(observations.flatMap((each) => [...(REGISTRY_EVENTS[each.type] ?? []), ...codesOf(each)]))].sort();
 
 /** A theorem is untrue whenever its property is violated. A clause that defines an error code is about that code. A clause without events that a run can show counts as touched. */
-export function isTouched(id: string, touched: readonly string[]): boolean {
+export function isClauseAboutAny(id: string, touched: readonly string[]): boolean {
   if (id.startsWith('CEF-THM-')) return true;
   const { statement = '', events = '' } = clause(id) ?? {};
   const code = /^\*\*(EF-\d+)\*\*/.exec(statement)?.[1];

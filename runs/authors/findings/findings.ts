@@ -5,14 +5,14 @@
 
 import { type Draft, parseDraft } from '../../../model/composite/draft.ts';
 import { PUBLISHED_SWITCHES, SWITCH_NAMES } from '../../../model/composite/switches.ts';
-import { trusted } from '../../../model/input.ts';
+import { parsedValueOrThrow } from '../../../model/input.ts';
 import { ambiguity } from '../../../model/registry/index.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import type { FindingResult, FindingsResult } from '../../../properties/results/findings.ts';
 import { scheduleLines } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { type Concurrency, mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
-import { boundOptions } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { verifyOptionsForBounds } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import type { JobRunner, SearchJob } from '../../workers/jobs.ts';
@@ -131,7 +131,7 @@ function about({ ambiguity: id, draft, children, bounds, judgedBy: [wrong] }: De
       PRINTED_WITHOUT_SWITCH.includes(id) || differs.some((name) => switches[name] === PUBLISHED_SWITCHES[name]),
     changed: mutation?.title ?? null,
     bounds: namedBounds(bounds),
-    options: boundOptions(bounds),
+    options: verifyOptionsForBounds(bounds),
     withoutA7: wrong === 'closure without A7',
   };
 }
@@ -148,4 +148,4 @@ function repairOf({ draft, repaired, judgedBy: [judgedBy] }: Defect): readonly s
   ];
 }
 
-const draftNamed = (name: string): Draft => trusted(parseDraft(name));
+const draftNamed = (name: string): Draft => parsedValueOrThrow(parseDraft(name));

@@ -11,9 +11,9 @@ import {
   SWITCHES,
   type SwitchName,
 } from '../../../model/composite/switches.ts';
-import type { NeighboursResult } from '../../../properties/results/findings.ts';
+import type { ReadingPairsResult } from '../../../properties/results/findings.ts';
 import { scheduleLines } from '../../../sims/model-checker/counterexamples/failure.ts';
-import { boundOptions } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { verifyOptionsForBounds } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import type { SearchJob } from '../../workers/jobs.ts';
@@ -67,7 +67,7 @@ const holdsIn = ({ violations, upTo }: SearchResult, id: string, steps: number):
   violations.every(({ property }) => property !== id) && (upTo === null || upTo >= steps);
 
 /** `results` are those of `PAIR_JOBS`, in that order. */
-export function violationsOfPairs(results: readonly SearchResult[]): NeighboursResult {
+export function violationsOfPairs(results: readonly SearchResult[]): ReadingPairsResult {
   const resultOf = (readings: readonly string[], faultSet: number): SearchResult | undefined => {
     const combination = COMBINATIONS.findIndex((each) => each.join() === readings.join());
     return results[combination * FAULT_SETS.length + faultSet];
@@ -81,7 +81,7 @@ export function violationsOfPairs(results: readonly SearchResult[]): NeighboursR
           readings,
           draft: draftOf(readings),
           bounds: namedBounds(bounds),
-          options: boundOptions(bounds),
+          options: verifyOptionsForBounds(bounds),
           property,
           schedule: scheduleLines(path),
         }));

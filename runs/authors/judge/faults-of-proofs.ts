@@ -5,24 +5,29 @@
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { eachUpTo, USUAL, withBothAccesses, withFaults } from '../../../sims/systems/composite/proved/faults.ts';
+import {
+  USUAL_FAULT_BOUNDS,
+  withEveryBudgetSetTo,
+  withFaults,
+  withSplitAccessIfNeeded,
+} from '../../../sims/systems/composite/proved/faults.ts';
 
 const isRogue = ({ rules }: Draft): boolean => rules.coordinator === 'rogue';
 
 /** Returns the usual faults together with those of `focus`. A dishonest (`rogue`) coordinator also gets a budget for lies. */
-export const faultsAround = (draft: Draft, focus: readonly string[]): CompositeBounds =>
-  withFaults({ ...USUAL, rogueActs: Number(isRogue(draft)) }, focus);
+export const usualFaultsPlus = (draft: Draft, focus: readonly string[]): CompositeBounds =>
+  withFaults({ ...USUAL_FAULT_BOUNDS, rogueActs: Number(isRogue(draft)) }, focus);
 
 /**
  * Returns the sets of faults to prove under. The prover reads a budget of 1 as any number. Accesses to the log are tried both as one step and as three, except
  * with a dishonest coordinator, where three would take ten times as long.
  */
-export function setsToProve(draft: Draft, faults: CompositeBounds): readonly CompositeBounds[] {
-  const anyNumber = eachUpTo(faults, 1);
-  return isRogue(draft) ? [anyNumber] : withBothAccesses(anyNumber, draft);
+export function faultSetsToProve(draft: Draft, faults: CompositeBounds): readonly CompositeBounds[] {
+  const anyNumber = withEveryBudgetSetTo(faults, 1);
+  return isRogue(draft) ? [anyNumber] : withSplitAccessIfNeeded(anyNumber, draft);
 }
 
 /** As in `the usual faults + revocation`. */
-export const faultsAroundText = (focus: readonly string[]): string => ['the usual faults', ...focus].join(' + ');
+export const usualFaultsPlusText = (focus: readonly string[]): string => ['the usual faults', ...focus].join(' + ');
 
-export const proofScope = (faults: string): string => `for any number of children, under ${faults}`;
+export const proofScopeText = (faults: string): string => `for any number of children, under ${faults}`;

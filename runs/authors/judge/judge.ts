@@ -16,14 +16,14 @@ import type {
   PlannedCheck,
   Question,
   QuestionStatus,
-  WorkControl,
+  StopAndProgressCallbacks,
 } from './plan.ts';
 
 /** Every question gets one answer, also after an interruption. `known` has what earlier plans have shown of the draft, and this one adds to it. */
 export async function judge<Draft, Shown extends JudgedCounterexample>(
   draft: Draft,
   plan: Plan<Draft, Shown>,
-  control: WorkControl,
+  control: StopAndProgressCallbacks,
   known = new KnownEvidence<Draft, Shown>(),
 ): Promise<Judgment<Draft, Shown>> {
   const judgment = new JudgmentInProgress(plan, control, known);
@@ -38,11 +38,11 @@ export async function judge<Draft, Shown extends JudgedCounterexample>(
 class JudgmentInProgress<Draft, Shown extends JudgedCounterexample> implements Judgment<Draft, Shown> {
   readonly answers: JudgeAnswer<Draft, Shown>[] = [];
   private readonly plan: Plan<Draft, Shown>;
-  private readonly control: WorkControl;
+  private readonly control: StopAndProgressCallbacks;
   private readonly evidence: ReadonlyMap<Question, Evidence<Draft, Shown>>;
   private readonly findings = new Map<object, CheckFindings<Shown>>();
 
-  constructor(plan: Plan<Draft, Shown>, control: WorkControl, known: KnownEvidence<Draft, Shown>) {
+  constructor(plan: Plan<Draft, Shown>, control: StopAndProgressCallbacks, known: KnownEvidence<Draft, Shown>) {
     this.plan = plan;
     this.control = control;
     this.evidence = new Map(plan.questions.map((question) => [question, known.about(question)]));
@@ -106,11 +106,11 @@ class JudgmentInProgress<Draft, Shown extends JudgedCounterexample> implements J
 }
 
 /** Asks one check alone, whatever conditions it has in another plan. */
-export function judgeBy<Draft, Shown extends JudgedCounterexample>(
+export function judgeWithOneCheck<Draft, Shown extends JudgedCounterexample>(
   draft: Draft,
   check: Pick<PlannedCheck<Draft, Shown>, 'role' | 'scope' | 'run'>,
   properties: readonly string[],
-  control: WorkControl,
+  control: StopAndProgressCallbacks,
 ): Promise<Judgment<Draft, Shown>> {
   const { role, scope, run } = check;
   const questions = properties.map((property) => ({ property }));
@@ -124,7 +124,7 @@ export function judgeBy<Draft, Shown extends JudgedCounterexample>(
 export async function lostProofs<Draft, Shown extends JudgedCounterexample>(
   baseline: Draft,
   answers: readonly JudgeAnswer<Draft, Shown>[],
-  control: WorkControl,
+  control: StopAndProgressCallbacks,
 ): Promise<ReadonlyMap<Question, string>> {
   const failed = answers.flatMap((answer) =>
     answer.verdict === 'passed' && answer.failedProof !== undefined
@@ -134,7 +134,7 @@ export async function lostProofs<Draft, Shown extends JudgedCounterexample>(
   const lost = new Map<Question, string>();
   for (const check of new Set(failed.map(({ by }) => by))) {
     const own = failed.filter(({ by }) => by === check);
-    const ofBaseline = await judgeBy(
+    const ofBaseline = await judgeWithOneCheck(
       baseline,
       check,
       own.map(({ question }) => question.property),

@@ -4,8 +4,8 @@
  */
 
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
-import type { Progress, Slices } from '../../../sims/model-checker/slices.ts';
-import type { WrittenTransitions } from './written-transitions.ts';
+import type { InterruptibleWork, Progress } from '../../../sims/model-checker/slices.ts';
+import type { EditedTransitionCoverage } from './written-transitions.ts';
 
 /** Does the draft have this property? Theorem 1 is asked twice, the second time of a dishonest coordinator. */
 export interface Question {
@@ -53,7 +53,12 @@ export interface PlannedCheck<
   isSkipped?(soFar: ChecksSoFar<Shown>): boolean;
   /** The command needs the check's figures, so the check begins even after an interruption. */
   readonly isIndispensable?: boolean;
-  run(draft: Draft, properties: readonly string[], control: WorkControl, soFar: ChecksSoFar<Shown>): Promise<Found>;
+  run(
+    draft: Draft,
+    properties: readonly string[],
+    control: StopAndProgressCallbacks,
+    soFar: ChecksSoFar<Shown>,
+  ): Promise<Found>;
 }
 
 export interface Plan<Draft, Shown extends JudgedCounterexample> {
@@ -63,7 +68,7 @@ export interface Plan<Draft, Shown extends JudgedCounterexample> {
   /** Why a property cannot pass, whatever the checks find. */
   doubtAbout?(question: Question): string | undefined;
   /** Tracks which transitions of the draft's file the checks have taken. */
-  readonly written?: WrittenTransitions | undefined;
+  readonly written?: EditedTransitionCoverage | undefined;
   /** By default, nothing is proved or passed while a written transition is untaken. */
   mayLeaveUntaken?(soFar: ChecksSoFar<Shown>): boolean;
   /** Receives the answers that no later check can change, as soon as they are known. */
@@ -71,7 +76,7 @@ export interface Plan<Draft, Shown extends JudgedCounterexample> {
 }
 
 /** How the caller follows and interrupts the work. */
-export interface WorkControl {
+export interface StopAndProgressCallbacks {
   stop(): boolean;
   /** Is awaited between two slices of work, so that Ctrl-C can be handled. */
   readonly pause?: (() => Promise<unknown>) | undefined;
@@ -119,9 +124,9 @@ export interface Judgment<Draft, Shown extends JudgedCounterexample> extends Che
 }
 
 /** Runs an engine in this thread. `slices` is a generator that yields its progress between slices of work, and is told there whether to stop. */
-export async function interruptibly<Result>(
-  slices: Slices<Result>,
-  { stop, pause, onSlice }: WorkControl,
+export async function runUnlessStopped<Result>(
+  slices: InterruptibleWork<Result>,
+  { stop, pause, onSlice }: StopAndProgressCallbacks,
 ): Promise<Result> {
   for (let slice = slices.next(); ; slice = slices.next(stop())) {
     if (slice.done !== true) onSlice?.(slice.value);

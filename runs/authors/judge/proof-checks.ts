@@ -1,16 +1,16 @@
 /**
- * Makes three checks for the judge from a `Provable`, which is the prover's description of a draft: the proof, the searches for a counterexample after a
+ * Makes three checks for the judge from a `ProverInput`, which is the prover's description of a draft: the proof, the searches for a counterexample after a
  * failed proof, and seeded runs that cross-check the proof. A plan adds `takes` to each.
  *
- * `attempting` and `refuting` are generators that run the prover and the searches. A finding's `gaps` say why properties are not settled. An `extra search`
+ * `attemptingProofs` and `refuting` are generators that run the prover and the searches. A finding's `gaps` say why properties are not settled. An `extra search`
  * need not end.
  */
 
 import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
-import { type Attempt, attempting, type Unproved } from '../../../sims/prover/attempt.ts';
-import { isAttempted, isBeyondViews, type Provable } from '../../../sims/prover/provable.ts';
+import { type Attempt, attemptingProofs, type Unproved } from '../../../sims/prover/attempt.ts';
+import { isAttempted, isNotProvableByViews, type ProverInput } from '../../../sims/prover/provable.ts';
 import { refuting } from '../../../sims/prover/refutation.ts';
-import { type CheckFindings, interruptibly, type JudgedCounterexample, type PlannedCheck } from './plan.ts';
+import { type CheckFindings, type JudgedCounterexample, type PlannedCheck, runUnlessStopped } from './plan.ts';
 
 /** A counterexample as `verify` and `prove` show it. */
 export type ShownFailure = ReportedFailure & JudgedCounterexample;
@@ -39,7 +39,7 @@ const obstacleText = ({ why, view }: Unproved): string =>
 
 /** A property that the prover does not take has no proof, and no obstacle either. */
 export function proofCheck<Draft, Shown extends JudgedCounterexample>(
-  provableOf: (draft: Draft) => Pick<Provable, 'settings' | 'beyond'> & Partial<Pick<Provable, 'summarize'>>,
+  provableOf: (draft: Draft) => Pick<ProverInput, 'settings' | 'beyond'> & Partial<Pick<ProverInput, 'summarize'>>,
   maxViews = MAX_VIEWS,
 ): Unconditional<Draft, Shown, ProofFindings> {
   return {
@@ -49,9 +49,9 @@ export function proofCheck<Draft, Shown extends JudgedCounterexample>(
       const { settings, beyond, summarize } = provable;
       const attempted = properties.filter((id) => isAttempted(provable, id));
       // The prover's views cannot express these properties, so `beyond` is given as the obstacle.
-      const refused = attempted.filter((id) => isBeyondViews(provable, id));
+      const refused = attempted.filter((id) => isNotProvableByViews(provable, id));
       const taken = attempted.filter((id) => !refused.includes(id));
-      const attempt = await interruptibly(attempting(settings, taken, maxViews, summarize), control);
+      const attempt = await runUnlessStopped(attemptingProofs(settings, taken, maxViews, summarize), control);
       if (beyond !== undefined) for (const id of refused) attempt.unproved.set(id, beyond);
       const gaps = new Map([...attempt.unproved].map(([id, unproved]) => [id, obstacleText(unproved)]));
       return { attempt, gaps, exercised: [...attempt.exercised], tables: attempt.tables };
@@ -60,8 +60,8 @@ export function proofCheck<Draft, Shown extends JudgedCounterexample>(
 }
 
 /** The view in which a proof has failed may be unreachable, so only a search can show a violation. */
-export function refutationCheck<Draft>(
-  provableOf: (draft: Draft) => Provable,
+export function counterexampleSearchCheck<Draft>(
+  provableOf: (draft: Draft) => ProverInput,
 ): Unconditional<Draft, ShownFailure, CheckFindings<ShownFailure>> {
   return {
     role: 'extra search',
@@ -69,7 +69,7 @@ export function refutationCheck<Draft>(
       const provable = provableOf(draft);
       const { system, searches } = provable;
       const properties = system.properties.filter(({ id }) => ids.includes(id));
-      const found = await interruptibly(
+      const found = await runUnlessStopped(
         provable.refuting?.(properties) ?? refuting(system, properties, searches),
         control,
       );
@@ -78,13 +78,13 @@ export function refutationCheck<Draft>(
   };
 }
 
-export function crossCheck(
+export function seededRunsCheck(
   runs: number,
-): Unconditional<Provable, ShownFailure, CheckFindings<ShownFailure> & { readonly runs: number }> {
+): Unconditional<ProverInput, ShownFailure, CheckFindings<ShownFailure> & { readonly runs: number }> {
   return {
     role: 'extra search',
     async run(provable, _properties, control) {
-      const checked = await interruptibly(provable.crossCheck(runs), control);
+      const checked = await runUnlessStopped(provable.crossCheck(runs), control);
       return { runs: checked.runs, counterexamples: [...checked.violated.values()].map(asShownFailure) };
     },
   };

@@ -8,13 +8,17 @@
  */
 
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
-import { MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_KINDS } from '../../../model/composite/machines.ts';
 import { type Outlines, rowsUsedIn } from '../../../model/machine/outline.ts';
 import { type OutlineChange, outlineChanges } from '../../../model/machine/outline-changes.ts';
-import { isMarked, orMark, type Unreachable } from '../../../model/machine/unreachable.ts';
+import {
+  adviceToListAsUnreachable,
+  isListedAsUnreachable,
+  type UnreachableEventsByMachine,
+} from '../../../model/machine/unreachable.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { counted } from '../../../reports/characters.ts';
-import { neverRanText } from '../../../reports/proof-checks.ts';
+import { countWithNoun } from '../../../reports/characters.ts';
+import { untakenTransitionsCaveat } from '../../../reports/proof-checks.ts';
 
 /** Each of these charts begins as a copy of the child's. */
 const COPIES_OF_CHILD = ['firstChild', 'lastChild'];
@@ -30,7 +34,7 @@ const needNotBeTaken = ({ machine, trigger }: OutlineChange): boolean =>
 const nameOf = ({ machine, from, trigger, guard }: OutlineChange): string =>
   `${machine} in ${from} on ${trigger}${guard === '' ? '' : ` if ${guard}`}`;
 
-export class WrittenTransitions {
+export class EditedTransitionCoverage {
   /** The file has written no transition, not even one that it declares unreachable. */
   readonly isEmpty: boolean;
   private remaining: readonly OutlineChange[];
@@ -42,13 +46,13 @@ export class WrittenTransitions {
    */
   constructor(
     transitions: readonly OutlineChange[],
-    unreachable?: Unreachable,
+    unreachable?: UnreachableEventsByMachine,
     isTakenWithoutTable: (transition: OutlineChange) => boolean = () => false,
   ) {
     this.isTakenWithoutTable = isTakenWithoutTable;
     const isDeclared = ({ machine, trigger }: OutlineChange): boolean =>
-      isMarked(unreachable, machine, trigger) ||
-      (COPIES_OF_CHILD.includes(machine) && isMarked(unreachable, 'child', trigger));
+      isListedAsUnreachable(unreachable, machine, trigger) ||
+      (COPIES_OF_CHILD.includes(machine) && isListedAsUnreachable(unreachable, 'child', trigger));
     // Only a transition that a file has written has rows.
     const written = transitions.filter(({ rows }) => rows !== undefined);
     this.isEmpty = written.length === 0;
@@ -56,13 +60,13 @@ export class WrittenTransitions {
   }
 
   /** All that a file has written, given the outlines of the machines that it edits. */
-  static inFile(outlines: Outlines = {}, unreachable?: Unreachable): WrittenTransitions {
-    return new WrittenTransitions(outlineChanges({}, outlines), unreachable);
+  static inFile(outlines: Outlines = {}, unreachable?: UnreachableEventsByMachine): EditedTransitionCoverage {
+    return new EditedTransitionCoverage(outlineChanges({}, outlines), unreachable);
   }
 
   note(tables: TablesAfterRun): void {
     if (this.remaining.length === 0) return;
-    const usedRows = new Set(MACHINES.flatMap((kind) => tables[kind] ?? []).flatMap(rowsUsedIn));
+    const usedRows = new Set(MACHINE_KINDS.flatMap((kind) => tables[kind] ?? []).flatMap(rowsUsedIn));
     this.remaining = this.remaining.filter(({ rows = [] }) => !rows.some((row) => usedRows.has(row)));
   }
 
@@ -76,7 +80,7 @@ export class WrittenTransitions {
 
   /** Undefined if every transition was taken. */
   get untakenText(): string | undefined {
-    const caveat = neverRanText(this.untakenNames);
+    const caveat = untakenTransitionsCaveat(this.untakenNames);
     return caveat && `no violation was found, ${caveat}`;
   }
 
@@ -84,7 +88,7 @@ export class WrittenTransitions {
   remarksAfterRuns(id: 'never-ran' | 'needs-more-faults', runs: number): readonly Remark[] {
     const advice = 'finality verify tries every schedule, and more faults';
     return this.untakenNames.map((name) =>
-      remark(id, `the transition of ${name} is not taken in ${counted(runs, 'run')}: ${advice}`),
+      remark(id, `the transition of ${name} is not taken in ${countWithNoun(runs, 'run')}: ${advice}`),
     );
   }
 
@@ -97,7 +101,10 @@ export class WrittenTransitions {
     return [...byName].map(([name, transition]) => {
       const text = `no search or proof takes the transition of ${name}`;
       if (!hasChosenFaults)
-        return remark('never-ran', `${text}: remove it, ${orMark(transition.machine, transition.trigger)}`);
+        return remark(
+          'never-ran',
+          `${text}: remove it, ${adviceToListAsUnreachable(transition.machine, transition.trigger)}`,
+        );
       const faults = faultsOf(transition);
       const advice = faults.length === 0 ? 'leave --allow out' : `add ${faults.join(' or ')} to --allow`;
       return remark('needs-more-faults', `${text}: ${advice} to try it`);

@@ -4,13 +4,13 @@ import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS, MUTATION_ROWS, mutationRow } f
 import { FAMILIES } from '../../kinds/definitions.ts';
 
 /** The mutations of the commit protocol, in the order of the registry. */
-export const COMPOSITE_IDS: readonly string[] = EXPECTED_VERDICTS.map(({ id }) => id);
+export const COMPOSITE_MUTATION_IDS: readonly string[] = EXPECTED_VERDICTS.map(({ id }) => id);
 
 const isOfFamily = (id: string): boolean => FAMILIES.some(({ mutations }) => mutations.some((each) => each.id === id));
 
 /** The mutations that `finality mutate --simulate` judges: those above, and those of delegated tasks and sagas. */
-export const TABLE_IDS: readonly string[] = MUTATION_ROWS.map(({ id }) => id).filter(
-  (id) => COMPOSITE_IDS.includes(id) || isOfFamily(id),
+export const SIMULATED_MUTATION_IDS: readonly string[] = MUTATION_ROWS.map(({ id }) => id).filter(
+  (id) => COMPOSITE_MUTATION_IDS.includes(id) || isOfFamily(id),
 );
 
 /**
@@ -23,6 +23,6 @@ export function measuredSteps(id: string): number | null {
 }
 
 /** The recorded reason why the check `by` does not catch the mutation as the registry expects, if there is one. */
-export function acceptedDifference(id: string, by: string): string | null {
+export function whyRegistryDiffers(id: string, by: string): string | null {
   return ACCEPTED_DIFFERENCES.find((each) => each.id === id && each.by === by)?.reason ?? null;
 }

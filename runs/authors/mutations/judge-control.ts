@@ -22,7 +22,7 @@ function hasPattern(trace: Trace, pattern: Pattern): boolean {
 
 const MOST_RUNS = 40_000;
 /** A control passes once so many runs have shown its pattern. */
-export const ENOUGH = 5;
+export const RUNS_TO_PASS_CONTROL = 5;
 
 export interface JudgedControl {
   /** Number of runs with the control; fewer than `RUNS_TO_PASS_CONTROL` if the search ended first. */
@@ -51,7 +51,7 @@ export function judgeControl<Act, Scenario extends AnyScenario>(
   const choices = new SeededChoices('');
   const flagged = new Set<PropertyId>();
   let seen = 0;
-  for (let run = 0; run < MOST_RUNS && seen < ENOUGH; run++) {
+  for (let run = 0; run < MOST_RUNS && seen < RUNS_TO_PASS_CONTROL; run++) {
     choices.reseed(`${id}/${run}`);
     const simulation = simulations[run % simulations.length] as Simulation;
     // `violated` is a set of indexes into `system.properties`, and the recorder holds the observations of this run.

@@ -3,34 +3,38 @@
  * fixed test vectors, lint rules, or properties in seeded runs. This file hands the mutation to that kind of check.
  */
 
-import { trusted } from '../../../model/input.ts';
+import { parsedValueOrThrow } from '../../../model/input.ts';
 import { type ExpectedVerdict, expectedVerdict } from '../../../model/registry/index.ts';
-import type { RunJobs } from '../../../sims/run/campaign/jobs.ts';
+import type { CampaignJobRunner } from '../../../sims/run/campaign/jobs.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { systemOf } from '../../kinds/engines.ts';
 import type { Examples } from './examples.ts';
 import { measuredSteps } from './expectations.ts';
-import { type DraftWith, mutantOf } from './mutants.ts';
-import { bySimulator, type JudgedMutation, type MutantTest, type TableOptions } from './seeded-runs.ts';
-import { byLint, byVectors } from './static-checks.ts';
+import { type DraftWithSuffix, mutantOf } from './mutants.ts';
+import { type JudgedMutation, judgeMutantInSeededRuns, type MutantRunOptions, type MutantTest } from './seeded-runs.ts';
+import { judgeMutationByLint, judgeMutationByVectors } from './static-checks.ts';
 
 export async function judgeMutation(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   id: string,
   examples: Examples,
-  options: TableOptions,
+  options: MutantRunOptions,
 ): Promise<JudgedMutation> {
   const expected = expectedVerdict(id);
-  if (expected?.judgedBy === 'vectors') return { row: byVectors(expected), found: [] };
-  if (expected?.judgedBy === 'lint') return { row: byLint(expected, examples.document), found: [] };
+  if (expected?.judgedBy === 'vectors') return { row: judgeMutationByVectors(expected), found: [] };
+  if (expected?.judgedBy === 'lint') return { row: judgeMutationByLint(expected, examples.document), found: [] };
   const mutantTest =
     expected === undefined
       ? familyMutantTest(id, examples)
       : compositeMutantTest(expected, examples, options.draftWith);
-  return bySimulator(runner, mutantTest, options);
+  return judgeMutantInSeededRuns(runner, mutantTest, options);
 }
 
-function compositeMutantTest({ id, caughtBy }: ExpectedVerdict, { plan }: Examples, draftWith?: DraftWith): MutantTest {
+function compositeMutantTest(
+  { id, caughtBy }: ExpectedVerdict,
+  { plan }: Examples,
+  draftWith?: DraftWithSuffix,
+): MutantTest {
   const { mutation, mutant, original } = mutantOf(id, draftWith);
   return { mutation, mutant: new CompositeSystem(mutant), original: new CompositeSystem(original), plan, caughtBy };
 }
@@ -40,7 +44,7 @@ function familyMutantTest(id: string, { families, plan: { seed } }: Examples): M
   for (const { family, scenarios, actFor, hasComparableLengths } of families) {
     const mutation = family.mutations.find((each) => each.id === id);
     if (mutation === undefined) continue;
-    const draft = trusted(family.parse(`${family.reference.name}+${id}`));
+    const draft = parsedValueOrThrow(family.parse(`${family.reference.name}+${id}`));
     const steps = hasComparableLengths ? measuredSteps(id) : null;
     return {
       mutation,

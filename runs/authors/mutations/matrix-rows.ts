@@ -19,7 +19,10 @@ const EMPTY = {
   missed: [],
 } as const;
 
-export const rowOf = (row: RowOutcome & Pick<MatrixRow, 'mutation' | 'judgedBy'>): MatrixRow => ({ ...EMPTY, ...row });
+export const matrixRowWithDefaults = (row: RowOutcome & Pick<MatrixRow, 'mutation' | 'judgedBy'>): MatrixRow => ({
+  ...EMPTY,
+  ...row,
+});
 
 /** The columns are those of `properties` that some mutation violates. */
 export function matrixOf(

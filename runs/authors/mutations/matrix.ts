@@ -15,16 +15,16 @@ import { EXPLORED_MUTANTS } from '../../../sims/systems/composite/model-checked/
 import type { ControlJob, JobRunner } from '../../workers/jobs.ts';
 import { ALL_CONTROLS, CONTROL_CASES, CONTROLS_OF } from './controls.ts';
 import type { Examples } from './examples.ts';
-import { COMPOSITE_IDS } from './expectations.ts';
-import { ENOUGH } from './judge-control.ts';
+import { COMPOSITE_MUTATION_IDS } from './expectations.ts';
+import { RUNS_TO_PASS_CONTROL } from './judge-control.ts';
 import { judgeMutation } from './judge-mutation.ts';
-import { matrixOf, rowOf } from './matrix-rows.ts';
-import { byModelChecker, SearchCache } from './model-checked-row.ts';
-import { type DraftWith, mutantOf } from './mutants.ts';
+import { matrixOf, matrixRowWithDefaults } from './matrix-rows.ts';
+import { judgeMutationByModelChecker, SearchCache } from './model-checked-row.ts';
+import { type DraftWithSuffix, mutantOf } from './mutants.ts';
 import { necessityOf } from './necessity.ts';
 
 /** Mutations, and the correct schedules that must pass. */
-export const MATRIX_IDS: readonly string[] = [...COMPOSITE_IDS, ...ALL_CONTROLS.map(({ id }) => id)];
+export const MATRIX_IDS: readonly string[] = [...COMPOSITE_MUTATION_IDS, ...ALL_CONTROLS.map(({ id }) => id)];
 
 export interface MatrixOptions extends Concurrency {
   /** Limit per mutation. */
@@ -36,18 +36,18 @@ const SIMULATION_LIMITS = { enough: 4, limit: 60_000 } as const;
 
 export async function mutationMatrix(
   runner: JobRunner,
-  draftWith: DraftWith,
+  draftWith: DraftWithSuffix,
   examples: Examples,
   ids: readonly string[],
   options: MatrixOptions,
 ): Promise<MutationMatrixResult> {
   const cache = new SearchCache(runner, options.mostStates);
   const judge = async (id: string): Promise<MatrixRow | ControlResult | undefined> => {
-    if (!COMPOSITE_IDS.includes(id)) return byControl(runner, id, examples);
+    if (!COMPOSITE_MUTATION_IDS.includes(id)) return byControl(runner, id, examples);
     const mutant = EXPLORED_MUTANTS.find((each) => each.id === id);
     return mutant === undefined
       ? withoutModelChecker(runner, id, draftWith, examples, options.stop)
-      : byModelChecker(cache, mutant, draftWith);
+      : judgeMutationByModelChecker(cache, mutant, draftWith);
   };
   const done = await mapConcurrently(
     MATRIX_IDS.filter((id) => ids.includes(id)),
@@ -58,13 +58,13 @@ export async function mutationMatrix(
   return {
     ...matrixOf(draftWith('').name, PROPERTY_IDS, rows),
     controls: done.filter((each) => each !== undefined && 'control' in each),
-    necessity: rows.length === COMPOSITE_IDS.length ? necessityOf(rows) : null,
+    necessity: rows.length === COMPOSITE_MUTATION_IDS.length ? necessityOf(rows) : null,
   };
 }
 
 async function byControl(runner: JobRunner, id: string, examples: Examples): Promise<ControlResult> {
   const { seen, flagged } = await runner.do({ kind: 'control', ...controlJob(id, examples) });
-  const verdict = flagged.length > 0 ? 'violated' : seen < ENOUGH ? 'not exercised' : 'held';
+  const verdict = flagged.length > 0 ? 'violated' : seen < RUNS_TO_PASS_CONTROL ? 'not exercised' : 'held';
   return { control: id, schedule: control(id)?.schedule ?? '', verdict, flagged };
 }
 
@@ -84,7 +84,7 @@ function controlJob(id: string, { plan: { act }, families }: Examples): Omit<Con
 async function withoutModelChecker(
   runner: JobRunner,
   id: string,
-  draftWith: DraftWith,
+  draftWith: DraftWithSuffix,
   examples: Examples,
   stop: () => boolean,
 ): Promise<MatrixRow | undefined> {
@@ -97,7 +97,7 @@ async function withoutModelChecker(
     .map(({ by, steps }) => ({ by, steps }));
   const isIdle = row.kills.every(({ outcome }) => outcome === 'not exercised');
   const outcome = falls.length > 0 ? 'killed' : isIdle ? 'not judged' : 'survived';
-  return rowOf({ mutation, title, clauses, rules, judgedBy, outcome, falls });
+  return matrixRowWithDefaults({ mutation, title, clauses, rules, judgedBy, outcome, falls });
 }
 
 /** A mutation of a document changes no rule of the model, so the first clause that it breaks stands in for a rule. */

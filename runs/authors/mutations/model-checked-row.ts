@@ -9,18 +9,18 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { expectedVerdict } from '../../../model/registry/index.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import type { Fall, MatrixRow } from '../../../properties/results/matrix-result.ts';
+import type { CatchingCheck, MatrixRow } from '../../../properties/results/matrix-result.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { boundsOf, type ExploredMutant } from '../../../sims/systems/composite/model-checked/mutants.ts';
+import { boundsOfMutant, type ExploredMutant } from '../../../sims/systems/composite/model-checked/mutants.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { sent } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import type { SearchResult } from '../search/search.ts';
 import type { Setting } from '../search/setting.ts';
-import { acceptedDifference } from './expectations.ts';
-import { rowOf } from './matrix-rows.ts';
-import { type DraftWith, mutantOf } from './mutants.ts';
+import { whyRegistryDiffers } from './expectations.ts';
+import { matrixRowWithDefaults } from './matrix-rows.ts';
+import { type DraftWithSuffix, mutantOf } from './mutants.ts';
 
 /** A search for liveness keeps its whole graph, at kilobytes for each state, so it has a lower limit. */
 const MOST_GRAPH_STATES = 100_000;
@@ -41,7 +41,7 @@ export class SearchCache {
 
   search(draft: Draft, mutant: ExploredMutant, judgedBy: Setting['judgedBy']): Promise<SearchResult> {
     const { children = 2, optional = 0 } = mutant;
-    const setting = { judgedBy, act: plainAct(children, optional), bounds: boundsOf(mutant) };
+    const setting = { judgedBy, act: plainAct(children, optional), bounds: boundsOfMutant(mutant) };
     const key = JSON.stringify([draft.name, setting]);
     const mostStates = judgedBy === 'steps' ? this.mostStates : Math.min(this.mostStates, MOST_GRAPH_STATES);
     const result = this.known.get(key) ?? this.runner.do({ kind: 'scene', draft: sent(draft), setting, mostStates });
@@ -50,10 +50,10 @@ export class SearchCache {
   }
 }
 
-export async function byModelChecker(
+export async function judgeMutationByModelChecker(
   cache: SearchCache,
   row: ExploredMutant,
-  draftWith: DraftWith,
+  draftWith: DraftWithSuffix,
 ): Promise<MatrixRow> {
   // Some mutations cause a violation only with certain switches, which `under` sets as a suffix of the draft's name.
   const { id, under = '' } = row;
@@ -68,9 +68,13 @@ export async function byModelChecker(
   } as const;
   if (rules.every((rule) => mutant.rules[rule] === original.rules[rule])) {
     const ruleValues = rules.map((rule) => `${rule} is ${original.rules[rule]}`).join(', ');
-    return rowOf({ ...about, outcome: 'equivalent', why: `the draft is no other with it: ${ruleValues}` });
+    return matrixRowWithDefaults({
+      ...about,
+      outcome: 'equivalent',
+      why: `the draft is no other with it: ${ruleValues}`,
+    });
   }
-  const checksLiveness = allowsLiveness(boundsOf(row)) && isRequired(property('T2'), mutant);
+  const checksLiveness = allowsLiveness(boundsOfMutant(row)) && isRequired(property('T2'), mutant);
   const kinds = checksLiveness ? (['steps', 'closure'] as const) : (['steps'] as const);
   const searches = await Promise.all(
     kinds.map(async (kind) => {
@@ -112,7 +116,7 @@ function allowsLiveness({ composites, secondCoordinator, stops }: CompositeBound
   return composites === 1 && !secondCoordinator && stops === 0;
 }
 
-type PropertyViolation = Fall & { readonly by: PropertyId };
+type PropertyViolation = CatchingCheck & { readonly by: PropertyId };
 
 /**
  * Returns the violations that the original does not have, or has only in more steps. If the original's search has not
@@ -130,10 +134,10 @@ function brokenBy(ofMutant: SearchResult, ofOriginal: SearchResult): readonly Pr
 }
 
 /** Returns the properties that should have caught the mutation according to the registry, and have not. */
-function missedOf(id: string, falls: readonly Fall[], checksLiveness: boolean): MatrixRow['missed'] {
+function missedOf(id: string, falls: readonly CatchingCheck[], checksLiveness: boolean): MatrixRow['missed'] {
   const expected = expectedVerdict(id)?.caughtBy ?? [];
   return expected
     .filter(({ by }) => (by === 'T2' ? checksLiveness : !TIMED_PROPERTIES.includes(by)))
     .filter(({ by }) => !falls.some((fall) => fall.by === by))
-    .map(({ by }) => ({ by, reason: acceptedDifference(id, by) }));
+    .map(({ by }) => ({ by, reason: whyRegistryDiffers(id, by) }));
 }

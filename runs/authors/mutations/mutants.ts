@@ -3,17 +3,17 @@
 import { type Draft, parseDraft } from '../../../model/composite/draft.ts';
 import type { Mutation } from '../../../model/composite/mutation.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
-import { trusted } from '../../../model/input.ts';
+import { parsedValueOrThrow } from '../../../model/input.ts';
 
 /** Extends a draft by a part of a name: `+M-17`, `+coordinator=rogue`, or nothing. */
-export type DraftWith = (more: string) => Draft;
+export type DraftWithSuffix = (more: string) => Draft;
 
-const referenceWith: DraftWith = (more) => trusted(parseDraft(`reference${more}`));
+const referenceWith: DraftWithSuffix = (more) => parsedValueOrThrow(parseDraft(`reference${more}`));
 
 /** Throws unless the mutation changes a rule of the state machines. */
 export function mutantOf(
   id: string,
-  draftWith: DraftWith = referenceWith,
+  draftWith: DraftWithSuffix = referenceWith,
 ): {
   readonly mutation: Mutation;
   readonly mutant: Draft;

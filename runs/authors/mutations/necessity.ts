@@ -5,7 +5,7 @@
 
 import { RULE_NAMES } from '../../../model/composite/rules.ts';
 import { type CompositePropertyId, PROPERTY_IDS } from '../../../properties/property.ts';
-import type { Fall, MatrixRow, Necessity } from '../../../properties/results/matrix-result.ts';
+import type { CatchingCheck, MatrixRow, Necessity } from '../../../properties/results/matrix-result.ts';
 
 export function necessityOf(rows: readonly MatrixRow[]): Necessity {
   // An `equivalent` mutation leaves the draft as it is, so it shows nothing about a rule.
@@ -44,7 +44,7 @@ function columnOf(check: string): number {
 }
 
 /** Lists each failed check once, in the order of the columns, with the length of its shortest counterexample. */
-function soonest(falls: readonly Fall[]): readonly Fall[] {
+function soonest(falls: readonly CatchingCheck[]): readonly CatchingCheck[] {
   const names = [...new Set(falls.map(({ by }) => by))].toSorted((a, b) => columnOf(a) - columnOf(b));
   return names.map((by) => {
     const steps = falls.flatMap((each) => (each.by === by ? (each.steps ?? []) : []));

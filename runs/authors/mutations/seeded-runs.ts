@@ -8,26 +8,26 @@ import { isPropertyId } from '../../../properties/registry.ts';
 import type { KillResult, MutationRowResult } from '../../../properties/results/result.ts';
 import { failingRunsOf } from '../../../sims/run/campaign/block-result.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
-import type { RunJobs } from '../../../sims/run/campaign/jobs.ts';
+import type { CampaignJobRunner } from '../../../sims/run/campaign/jobs.ts';
 import { type BlockOptions, runUntilViolated } from '../../../sims/run/campaign/run-blocks.ts';
 import { runsWithoutViolation } from '../../../sims/run/run.ts';
 import { type FoundFailure, shortestFailureOf } from '../../../sims/run/shrinking/shortest-failures.ts';
 import type { System } from '../../../sims/system.ts';
-import { acceptedDifference } from './expectations.ts';
-import type { DraftWith } from './mutants.ts';
+import { whyRegistryDiffers } from './expectations.ts';
+import type { DraftWithSuffix } from './mutants.ts';
 
 export interface JudgedMutation {
   readonly row: MutationRowResult;
   readonly found: readonly FoundFailure[];
 }
 
-export interface TableOptions extends BlockOptions {
+export interface MutantRunOptions extends BlockOptions {
   /** Number of failing runs per property that are shrunk before the shortest is kept. */
   readonly enough: number;
   /** A mutant that passes this many runs has survived. */
   readonly limit: number;
   /** The draft for the schedules; absent: the reference. */
-  readonly draftWith?: DraftWith;
+  readonly draftWith?: DraftWithSuffix;
 }
 
 /** A mutant, the same draft without the mutation, and the properties that must tell them apart. */
@@ -40,10 +40,10 @@ export interface MutantTest {
   readonly caughtBy: readonly { readonly by: string; readonly steps: number | null }[];
 }
 
-export async function bySimulator(
-  runner: RunJobs,
+export async function judgeMutantInSeededRuns(
+  runner: CampaignJobRunner,
   { mutation: { id, title, clauses }, mutant, original, plan, caughtBy }: MutantTest,
-  options: Omit<TableOptions, 'enough'> & { readonly enough?: number },
+  options: Omit<MutantRunOptions, 'enough'> & { readonly enough?: number },
 ): Promise<JudgedMutation> {
   const properties = caughtBy.map(({ by }) => by).filter(isPropertyId);
   if (properties.length !== caughtBy.length) throw new RangeError(`${id} expects no property of ours`);
@@ -62,7 +62,7 @@ export async function bySimulator(
       steps: shortest?.summary.steps ?? null,
       run: failing[0]?.run ?? null,
       failure: shortest?.summary ?? null,
-      acceptedDifference: acceptedDifference(id, by),
+      acceptedDifference: whyRegistryDiffers(id, by),
       cases: [],
       cleanWithoutMutation: shortest !== undefined && runsWithoutViolation(original, shortest.failure),
     });

@@ -8,12 +8,12 @@ import { violationTimeline } from '../../../properties/timeline.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
-import type { RunJobs } from '../../../sims/run/campaign/jobs.ts';
+import type { CampaignJobRunner } from '../../../sims/run/campaign/jobs.ts';
 import type { BlockOptions } from '../../../sims/run/campaign/run-blocks.ts';
 import { runWithChoices, traceUntilViolation } from '../../../sims/run/run.ts';
 import type { FoundFailure } from '../../../sims/run/shrinking/shortest-failures.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { bySimulator } from './seeded-runs.ts';
+import { judgeMutantInSeededRuns } from './seeded-runs.ts';
 
 /**
  * A mutation states the longest counterexample that is acceptable, `atMost`. Two failing runs usually shrink to that
@@ -23,8 +23,8 @@ import { bySimulator } from './seeded-runs.ts';
 const QUICK_LIMITS = { enough: 2, blockRuns: 200 };
 
 /** `limit` is the number of runs after which the mutant has survived. */
-export async function huntMutant(
-  runner: RunJobs,
+export async function judgeMutantOnProperty(
+  runner: CampaignJobRunner,
   mutant: Draft,
   original: Draft,
   plan: CampaignPlan<Act, CompositeScenario>,
@@ -34,12 +34,19 @@ export async function huntMutant(
 ): Promise<{ readonly result: MutantResult; readonly found: readonly FoundFailure[] }> {
   const { id = mutant.name, title = '', atMost = Number.MAX_SAFE_INTEGER } = mutant.mutation ?? {};
   const systems = { mutant: new CompositeSystem(mutant), original: new CompositeSystem(original) };
-  const mutantTest = { mutation: { id, title, clauses: [] }, ...systems, plan, caughtBy: [{ by: property, steps: null }] };
-  const quick = await bySimulator(runner, mutantTest, { ...options, ...QUICK_LIMITS, limit });
+  const mutantTest = {
+    mutation: { id, title, clauses: [] },
+    ...systems,
+    plan,
+    caughtBy: [{ by: property, steps: null }],
+  };
+  const quick = await judgeMutantInSeededRuns(runner, mutantTest, { ...options, ...QUICK_LIMITS, limit });
   const needsMoreRuns = quick.row.kills.some(
     ({ steps, cleanWithoutMutation }) => steps !== null && (steps > atMost || !cleanWithoutMutation),
   );
-  const { row, found } = needsMoreRuns ? await bySimulator(runner, mutantTest, { ...options, limit }) : quick;
+  const { row, found } = needsMoreRuns
+    ? await judgeMutantInSeededRuns(runner, mutantTest, { ...options, limit })
+    : quick;
   const [{ outcome, run, failure: summary, cleanWithoutMutation }] = row.kills as [KillResult];
   const timeline = found[0] && timelineOfKill(systems.mutant, found[0] as FoundFailure<Act, CompositeScenario>);
   const failure = summary && { ...summary, ...(timeline && { timeline }) };

@@ -11,9 +11,9 @@ import { DOCUMENT_MUTATIONS } from '../../../properties/lint/document-mutations.
 import { lint } from '../../../properties/lint/index.ts';
 import type { KillResult, MutationRowResult } from '../../../properties/results/result.ts';
 import { judgeVectors } from '../../../properties/vectors/index.ts';
-import { acceptedDifference } from './expectations.ts';
+import { whyRegistryDiffers } from './expectations.ts';
 
-export function byVectors(expected: ExpectedVerdict): MutationRowResult {
+export function judgeMutationByVectors(expected: ExpectedVerdict): MutationRowResult {
   const mutation = BINDING_MUTATIONS.find((each) => each.id === expected.id);
   if (mutation === undefined) throw new RangeError(`no vectors for ${expected.id}`);
   const broken = judgeVectors({ ...REFERENCE_BINDING, ...mutation.change });
@@ -23,7 +23,7 @@ export function byVectors(expected: ExpectedVerdict): MutationRowResult {
   );
 }
 
-export function byLint(expected: ExpectedVerdict, document: CompositeDocument): MutationRowResult {
+export function judgeMutationByLint(expected: ExpectedVerdict, document: CompositeDocument): MutationRowResult {
   const mutation = DOCUMENT_MUTATIONS.find((each) => each.id === expected.id);
   if (mutation === undefined) throw new RangeError(`no document for ${expected.id}`);
   const findings = lint(mutation.mutate(document));
@@ -54,7 +54,7 @@ function staticRow(
       steps: null,
       run: null,
       failure: null,
-      acceptedDifference: acceptedDifference(id, by),
+      acceptedDifference: whyRegistryDiffers(id, by),
       cases,
       cleanWithoutMutation: passesWithoutMutation,
     };

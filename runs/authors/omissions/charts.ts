@@ -2,40 +2,40 @@
  * Says for each model which statecharts `finality mutate --omit` takes apart, and with how many runs. The models are
  * the commit protocol and the delegation gate.
  *
- * A *piece* is a handler, a branch or an output. A *row* of a transition table is one pair of a state and an event. A `SentDraft` is a draft in the form that a
+ * A *piece* is a handler, a branch or an output. A *row* of a transition table is one pair of a state and an event. A `DraftForThread` is a draft in the form that a
  * worker thread takes.
  */
 
-import { MACHINE_BUILDERS, MACHINES, type MachineKind } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINE_KINDS, type MachineKind } from '../../../model/composite/machines.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import {
-  builtForDelegation,
   DELEGATION_MACHINES,
   type DelegationMachineKind,
+  delegationMachineFromRules,
 } from '../../../model/delegation/machines.ts';
-import { OMIT } from '../../../model/machine/omissions.ts';
+import { OMIT_PREFIX } from '../../../model/machine/omissions.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { DELEGATION_PROPERTIES } from '../../../properties/registry.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { CompiledDraft } from '../../../sims/composite/compiled-draft.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
-import type { SentDraft, Simulation } from '../../../sims/system.ts';
+import type { DraftForThread, Simulation } from '../../../sims/system.ts';
 import { Simulator } from '../../../sims/systems/composite/simulated/simulator.ts';
 import { type CompositePlan, sent } from '../../../sims/systems/composite/system.ts';
 import { CompiledDelegation } from '../../../sims/systems/delegation/compiled-delegation.ts';
 import type { Delegation } from '../../../sims/systems/delegation/delegation.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
 import { DelegationSimulator } from '../../../sims/systems/delegation/simulated/simulator.ts';
-import type { DraftWith } from '../mutations/mutants.ts';
+import type { DraftWithSuffix } from '../mutations/mutants.ts';
 
 /** The statecharts of one draft, and the effort with which their omissions are tried. */
-export interface Charts {
-  readonly draft: SentDraft;
+export interface ChartsToMutate {
+  readonly draft: DraftForThread;
   /** Returns the draft with one omission. */
-  readonly without: (omission: string) => SentDraft;
+  readonly without: (omission: string) => DraftForThread;
   /** The transactions that are run. Together they should reach every part of the charts. */
-  readonly acts: readonly WatchedAct[];
+  readonly acts: readonly ActWithTransitionListener[];
   /** So many runs of each act are watched, to find those that reach each omitted piece. */
   readonly runs: number;
   /** At most so many of the runs that reach a piece are repeated without the piece. */
@@ -46,7 +46,7 @@ export interface Charts {
   readonly until?: 'violated';
 }
 
-export interface WatchedAct {
+export interface ActWithTransitionListener {
   readonly plan: CampaignPlan;
   /** The machines of the draft, by the names of their charts. */
   readonly machines: Readonly<Record<string, RoleMachine>>;
@@ -59,29 +59,31 @@ export interface WatchedAct {
 
 const COVERAGE_RUNS_PER_SCENARIO = 40;
 
-export function compositeCharts(draftWith: DraftWith, plan: CompositePlan): Charts {
+export function compositeCharts(draftWith: DraftWithSuffix, plan: CompositePlan): ChartsToMutate {
   const draft = draftWith('');
-  const act: WatchedAct = {
+  const act: ActWithTransitionListener = {
     plan,
-    machines: Object.fromEntries(MACHINES.map((kind) => [kind, MACHINE_BUILDERS[kind](draft.rules)])),
+    machines: Object.fromEntries(MACHINE_KINDS.map((kind) => [kind, MACHINE_BUILDERS[kind](draft.rules)])),
     watch(see) {
       const compiled = new CompiledDraft(draft, []);
-      for (const kind of MACHINES) compiled.programs[kind].onStep = (row) => see(compiled[kind], row);
+      for (const kind of MACHINE_KINDS) compiled.programs[kind].onStep = (row) => see(compiled[kind], row);
       const simulations = plan.scenarios.map((scenario) => new Simulator(compiled, plan.act, scenario));
       return { simulations, tableOf: (chart) => compiled[chart as MachineKind] };
     },
   };
-  const without = (omission: string) => sent(draftWith(`+${OMIT}${omission}`));
+  const without = (omission: string) => sent(draftWith(`+${OMIT_PREFIX}${omission}`));
   const coverageRuns = COVERAGE_RUNS_PER_SCENARIO * MAIN_SCENARIOS.length;
   return { draft: sent(draft), without, acts: [act], runs: 16_000, repeated: 160, coverageRuns };
 }
 
 /** The gate's reference draft has few states, so few runs are enough, and all of them can be repeated. */
-export function gateCharts(tasks: readonly Delegation[]): Charts {
+export function gateCharts(tasks: readonly Delegation[]): ChartsToMutate {
   const { name, rules } = GATE_FAMILY.reference;
-  const actOf = (task: Delegation): WatchedAct => ({
+  const actOf = (task: Delegation): ActWithTransitionListener => ({
     plan: { act: task, scenarios: DELEGATION_SCENARIOS, seed: '1' },
-    machines: Object.fromEntries(DELEGATION_MACHINES.map((kind) => [kind, builtForDelegation(rules, task, kind)])),
+    machines: Object.fromEntries(
+      DELEGATION_MACHINES.map((kind) => [kind, delegationMachineFromRules(rules, task, kind)]),
+    ),
     watch(see) {
       /** This table reports every lookup of a row, even if the run only asks whether the event is enabled. */
       class Watched extends MachineTable {
@@ -99,7 +101,7 @@ export function gateCharts(tasks: readonly Delegation[]): Charts {
   const counts = { runs: 1_500, repeated: Number.POSITIVE_INFINITY, coverageRuns: 1_500 };
   return {
     draft: name,
-    without: (omission) => `${name}+${OMIT}${omission}`,
+    without: (omission) => `${name}+${OMIT_PREFIX}${omission}`,
     acts: tasks.map(actOf),
     ...counts,
     until: 'violated',

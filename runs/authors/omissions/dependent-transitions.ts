@@ -1,9 +1,9 @@
 /**
- * Finds out which transitions of a machine depend on each handler, branch or output (a *piece*) of its chart. `marked` adds a marker to every piece,
+ * Finds out which transitions of a machine depend on each handler, branch or output (a *piece*) of its chart. `withOmissionMarks` adds a marker to every piece,
  * which is emitted whenever the piece runs. So a transition depends on the pieces whose markers are among its outputs.
  */
 
-import { marked, omissionMarkedBy } from '../../../model/machine/omission-marks.ts';
+import { omissionMarkedBy, withOmissionMarks } from '../../../model/machine/omission-marks.ts';
 import { omissionsOf } from '../../../model/machine/omissions.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
@@ -15,9 +15,9 @@ const NAME_OF_BRANCH = /^(.+):[^/:]+$/;
 
 /** Returns the names of the transitions by the name of the piece. A piece that never runs in this draft is left out. */
 export function dependentTransitions(role: RoleMachine): ReadonlyMap<string, readonly string[]> {
-  const table = new MachineTable(marked(role));
-  // `closed` computes every transition that the machine can reach.
-  const { rows } = table.closed();
+  const table = new MachineTable(withOmissionMarks(role));
+  // `toCompleteTable` computes every transition that the machine can reach.
+  const { rows } = table.toCompleteTable();
   const byPiece = new Map<string, string[]>();
   for (const [row, _nextState, outputs] of rows) {
     for (const output of outputs) {

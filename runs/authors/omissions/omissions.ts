@@ -3,16 +3,16 @@
  * output), and reports which properties notice. Each omission becomes one row of a mutation matrix.
  */
 
-import { OMIT } from '../../../model/machine/omissions.ts';
+import { OMIT_PREFIX } from '../../../model/machine/omissions.ts';
 import { whyEquivalent } from '../../../model/registry/equivalent-omissions.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES } from '../../../properties/registry.ts';
 import type { MatrixRow } from '../../../properties/results/matrix-result.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import { type Concurrency, mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import { type RowOutcome, rowOf } from '../mutations/matrix-rows.ts';
-import type { Charts } from './charts.ts';
-import { reachingRuns } from './reaching-runs.ts';
+import { matrixRowWithDefaults, type RowOutcome } from '../mutations/matrix-rows.ts';
+import type { ChartsToMutate } from './charts.ts';
+import { runsUsingEachOmission } from './reaching-runs.ts';
 import type { SelectedRunsResult } from './selected-runs.ts';
 
 /** The properties that can notice an omission, in the order of the columns. */
@@ -36,12 +36,12 @@ const firstRuns = (length: number): readonly number[] => Array.from({ length }, 
 
 export async function omissionRows(
   runner: JobRunner,
-  charts: Charts,
+  charts: ChartsToMutate,
   options: OmissionOptions,
 ): Promise<readonly MatrixRow[]> {
   const acts: ActRuns[] = [];
   for (const act of options.stop() ? [] : charts.acts) {
-    const reaching = reachingRuns(act, charts, options.only);
+    const reaching = runsUsingEachOmission(act, charts, options.only);
     const runs = reaching.size === 0 ? [] : firstRuns(charts.coverageRuns);
     const complete = await runner.do({ kind: 'shown', draft: charts.draft, plan: act.plan, runs });
     acts.push({ plan: act.plan, reaching, complete });
@@ -49,14 +49,19 @@ export async function omissionRows(
   const omissions = [...new Set(acts.flatMap(({ reaching }) => [...reaching.keys()]))];
   return mapConcurrently(omissions, options, async (omission) => {
     const outcome = await judgeOmission(runner, omission, charts, acts);
-    return rowOf({ mutation: `${OMIT}${omission}`, title: 'left out', judgedBy: 'simulator', ...outcome });
+    return matrixRowWithDefaults({
+      mutation: `${OMIT_PREFIX}${omission}`,
+      title: 'left out',
+      judgedBy: 'simulator',
+      ...outcome,
+    });
   });
 }
 
 async function judgeOmission(
   runner: JobRunner,
   omission: string,
-  charts: Charts,
+  charts: ChartsToMutate,
   acts: readonly ActRuns[],
 ): Promise<RowOutcome> {
   const actsThatReach = acts.filter(({ reaching }) => (reaching.get(omission)?.length ?? 0) > 0);

@@ -6,7 +6,7 @@
 import type { MachineTable } from '../../../model/machine/table.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import type { Simulation } from '../../../sims/system.ts';
-import type { Charts, WatchedAct } from './charts.ts';
+import type { ActWithTransitionListener, ChartsToMutate } from './charts.ts';
 import { dependentTransitions } from './dependent-transitions.ts';
 
 /** Several transitions may depend on one piece. Each contributes its share of the runs, but at least this many. */
@@ -16,9 +16,9 @@ const LEAST_RUNS_PER_TRANSITION = 4;
 type RunNumbers = readonly number[];
 
 /** Returns the runs by the name of the omission. `isWanted` selects the omissions. */
-export function reachingRuns(
-  act: WatchedAct,
-  charts: Charts,
+export function runsUsingEachOmission(
+  act: ActWithTransitionListener,
+  charts: ChartsToMutate,
   isWanted: (omission: string) => boolean,
 ): ReadonlyMap<string, RunNumbers> {
   const pieces = Object.entries(act.machines)
@@ -42,7 +42,7 @@ export function reachingRuns(
 
 /** Makes the runs, and returns a function that gives the first runs in which a transition was taken. */
 function watchRuns(
-  { plan, watch }: WatchedAct,
+  { plan, watch }: ActWithTransitionListener,
   runCount: number,
   mostPerTransition: number,
 ): (chart: string, transition: string) => RunNumbers {

@@ -5,7 +5,7 @@ import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts'
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { Counters } from '../../../sims/run/counters.ts';
-import type { SentDraft, Simulation, System } from '../../../sims/system.ts';
+import type { DraftForThread, Simulation, System } from '../../../sims/system.ts';
 
 /** Required properties that the runs violate or exercise. */
 export interface SelectedRunsResult {
@@ -15,7 +15,7 @@ export interface SelectedRunsResult {
 
 export interface SelectedRunsJob {
   readonly kind: 'shown';
-  readonly draft: SentDraft;
+  readonly draft: DraftForThread;
   readonly plan: CampaignPlan;
   readonly runs: readonly number[];
   /** The runs end early at the first violation, or once all these properties are exercised. */

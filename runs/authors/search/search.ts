@@ -2,7 +2,7 @@
  * Runs the model checker on one draft in one setting, and returns the violated properties with a path for each. The
  * result is plain data, so that a worker thread can do the search and send the result back.
  *
- * A7 is the assumption that some party eventually decides. A `Searchable` is the model checker's input, and its `assembly` joins the machines with the monitors
+ * A7 is the assumption that some party eventually decides. A `ModelWithinBounds` is the model checker's input, and its `assembly` joins the machines with the monitors
  * of the given properties.
  */
 
@@ -14,21 +14,21 @@ import {
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import type { Property, PropertyId } from '../../../properties/property.ts';
-import type { Searchable } from '../../../sims/model-checker/assembly.ts';
+import type { ModelWithinBounds } from '../../../sims/model-checker/assembly.ts';
 import { partyStatesAlong } from '../../../sims/model-checker/counterexamples/party-states.ts';
 import type { TracedPath } from '../../../sims/model-checker/counterexamples/path.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { checkingClosure, closureCounterexamples } from '../../../sims/model-checker/liveness/closure.ts';
-import { FAIR } from '../../../sims/model-checker/liveness/fairness.ts';
+import { ALL_FAIRNESS_ASSUMPTIONS } from '../../../sims/model-checker/liveness/fairness.ts';
 import { PLAIN_SEARCH, type StateSearchOptions } from '../../../sims/model-checker/search/options.ts';
-import { exploring } from '../../../sims/model-checker/search/search.ts';
-import { runToCompletion, type Slices } from '../../../sims/model-checker/slices.ts';
+import { searchingStates } from '../../../sims/model-checker/search/search.ts';
+import { type InterruptibleWork, runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { NO_TIMERS } from '../../../sims/model-checker/state/timers.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { nameOfState } from '../../../sims/run/timeline/party-states.ts';
 import { fairnessOf } from '../../../sims/systems/composite/fairness.ts';
 import type { RunEnd } from '../comparison/stuck-children.ts';
-import { propertiesCheckedIn, type Setting, searchableIn } from './setting.ts';
+import { modelCheckerInputOf, propertiesCheckedIn, type Setting } from './setting.ts';
 
 export interface SearchResult {
   readonly states: number;
@@ -72,8 +72,8 @@ export function* searchingDraft(
   setting: Setting,
   options: DraftSearchOptions,
   onTables?: TablesListener,
-): Slices<SearchResult> {
-  const searchable = searchableIn(draft, setting);
+): InterruptibleWork<SearchResult> {
+  const searchable = modelCheckerInputOf(draft, setting);
   const properties = propertiesCheckedIn(setting).filter(({ id }) => options.only?.includes(id) ?? true);
   const search = { draft, setting, searchable, properties, onTables };
   if (setting.judgedBy === 'steps') return yield* searchingSafety(search, options);
@@ -83,7 +83,7 @@ export function* searchingDraft(
 interface PreparedSearch {
   readonly draft: Draft | FamilyDraft;
   readonly setting: Setting;
-  readonly searchable: Searchable;
+  readonly searchable: ModelWithinBounds;
   readonly properties: readonly Property[];
   readonly onTables: TablesListener | undefined;
 }
@@ -92,13 +92,13 @@ interface PreparedSearch {
 function* searchingSafety(
   { setting, searchable, properties, onTables }: PreparedSearch,
   { mostStates, until = [], changes = [], skipsCovered = false }: DraftSearchOptions,
-): Slices<SearchResult> {
+): InterruptibleWork<SearchResult> {
   // The reduction `deadMessages` drops the messages to which no machine can react any more.
   const space = new StateSpace(searchable.assembly(properties), { deadMessages: true });
   // Only a composite has interchangeable children, so only its states can be reduced by symmetry.
   const symmetry = 'act' in setting;
   const earlyEnd = until.length === 0 ? {} : { until };
-  const explored = yield* exploring(space, {
+  const explored = yield* searchingStates(space, {
     ...PLAIN_SEARCH,
     order: 'registry steps',
     symmetry,
@@ -123,9 +123,9 @@ function* searchingSafety(
 function* searchingLiveness(
   { draft, setting, searchable, properties, onTables }: PreparedSearch,
   { mostStates, changes = [] }: DraftSearchOptions,
-): Slices<SearchResult> {
+): InterruptibleWork<SearchResult> {
   const [liveness] = properties as [Property];
-  const assumed = { ...FAIR, A7: setting.judgedBy !== 'closure without A7' };
+  const assumed = { ...ALL_FAIRNESS_ASSUMPTIONS, A7: setting.judgedBy !== 'closure without A7' };
   // A composite's draft may weaken the assumptions of fairness further.
   const fairness = 'act' in setting ? fairnessOf(draft as Draft, assumed) : assumed;
   const closure = yield* checkingClosure([searchable], liveness, mostStates, fairness);

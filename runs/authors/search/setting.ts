@@ -10,7 +10,7 @@ import type { FamilyDraft } from '../../../model/family/family.ts';
 import type { Property } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import type { Searchable } from '../../../sims/model-checker/assembly.ts';
+import type { ModelWithinBounds } from '../../../sims/model-checker/assembly.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { STEP_PROPERTIES } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { searchableComposite } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -23,7 +23,7 @@ import { ENGINES, type KindSearch } from '../../kinds/engines.ts';
 type CheckedBy = 'steps' | 'closure' | 'closure without A7';
 
 export type Setting = { readonly judgedBy: CheckedBy } & (
-  | ({ readonly act: Act; readonly bounds: CompositeBounds } & Pick<Searchable, 'onlyActingChild'>)
+  | ({ readonly act: Act; readonly bounds: CompositeBounds } & Pick<ModelWithinBounds, 'onlyActingChild'>)
   | { readonly task: Delegation; readonly bounds: DelegationBounds }
   /** This is a saga. The core does not know its types, and reaches its model through `ENGINES`. */
   | { readonly plan: object; readonly bounds: object }
@@ -44,12 +44,12 @@ function kindSearchOf(setting: Setting): KindSearch {
 export function propertiesCheckedIn(setting: Setting): readonly Property[] {
   const isSafety = setting.judgedBy === 'steps';
   if ('act' in setting) return isSafety ? STEP_PROPERTIES : [property('T2')];
-  if ('task' in setting) return isSafety ? gate.SAFETY : gate.LIVENESS;
+  if ('task' in setting) return isSafety ? gate.TASK_SAFETY_PROPERTIES : gate.TASK_LIVENESS_PROPERTIES;
   return kindSearchOf(setting)[isSafety ? 'safety' : 'liveness'];
 }
 
 /** Returns the model checker's input. The draft must be of the same kind as the transaction of the setting. */
-export function searchableIn(draft: Draft | FamilyDraft, setting: Setting): Searchable {
+export function modelCheckerInputOf(draft: Draft | FamilyDraft, setting: Setting): ModelWithinBounds {
   if ('act' in setting)
     return searchableComposite(draft as Draft, setting.act, setting.bounds, setting.onlyActingChild);
   if ('task' in setting) return gate.searchableTask(draft as DelegationDraft, setting.task, setting.bounds);

@@ -5,22 +5,22 @@
 
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { type CampaignResult, CUT_BY_WITHIN } from '../../../properties/results/result.ts';
-import { counted } from '../../../reports/characters.ts';
+import { countWithNoun } from '../../../reports/characters.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import type { CampaignPreview } from '../../../sims/run/campaign/preview.ts';
-import type { Searched } from '../../../sims/run/campaign/search-campaign.ts';
+import type { CampaignOutput } from '../../../sims/run/campaign/search-campaign.ts';
 import type { AnyScenario, System } from '../../../sims/system.ts';
 import { judge } from '../judge/judge.ts';
 import type { CheckFindings, JudgedCounterexample, PlannedCheck } from '../judge/plan.ts';
-import type { WrittenTransitions } from '../judge/written-transitions.ts';
+import type { EditedTransitionCoverage } from '../judge/written-transitions.ts';
 import { findingsIn, verdictOfAnswer } from './one-engine.ts';
 
 /** `campaign` makes the runs. After an interruption the verdicts cover the runs so far, and the result says how many those are. */
-export async function simulationOf<Model extends Pick<System, 'properties'>>(
+export async function runAndJudgeCampaign<Model extends Pick<System, 'properties'>>(
   system: Model,
-  campaign: (system: Model) => Promise<Searched>,
-): Promise<Searched> {
-  const runs: PlannedCheck<Model, JudgedCounterexample, CheckFindings<JudgedCounterexample> & Searched> = {
+  campaign: (system: Model) => Promise<CampaignOutput>,
+): Promise<CampaignOutput> {
+  const runs: PlannedCheck<Model, JudgedCounterexample, CheckFindings<JudgedCounterexample> & CampaignOutput> = {
     role: 'search',
     takes: () => true,
     isIndispensable: true,
@@ -31,7 +31,7 @@ export async function simulationOf<Model extends Pick<System, 'properties'>>(
   };
   const questions = system.properties.map(({ id }) => ({ property: id }));
   const judgment = await judge(system, { questions, checks: [runs] }, { stop: () => false });
-  const { result, found, interrupted } = judgment.findingsOf(runs) as Searched;
+  const { result, found, interrupted } = judgment.findingsOf(runs) as CampaignOutput;
   const properties = result.properties.map((row) => {
     const answer = judgment.answerOn(row.property);
     return answer === undefined ? row : { ...row, verdict: verdictOfAnswer(answer) };
@@ -50,7 +50,7 @@ export function unreachedChangeRemarks(
   system: System,
   { act, scenarios, runs }: CampaignPlan<unknown, AnyScenario> & { readonly runs: number },
   preview: CampaignPreview<unknown, AnyScenario>,
-  written: WrittenTransitions,
+  written: EditedTransitionCoverage,
 ): readonly Remark[] {
   const mostRuns = Math.min(runs, MOST_RUNS_FOR_CHANGE);
   // A single scenario has the faults that the user has chosen.
@@ -70,13 +70,13 @@ export function unreachedChangeRemarks(
 }
 
 /** A user's model may bound its states by `within`. The witness `cut-by-within: PROPERTY` counts the runs that end in a violation beyond it. */
-export function violationsBeyondWithin({ witnesses }: CampaignResult): readonly Remark[] {
+export function warningsOfViolationsOutsideBounds({ witnesses }: CampaignResult): readonly Remark[] {
   const prefix = `${CUT_BY_WITHIN}: `;
   return witnesses
     .filter(({ id, count }) => id.startsWith(prefix) && count > 0)
     .map(({ id, about, count }) => {
       const subject = id.slice(prefix.length);
-      const text = `in ${counted(count, 'run')}, ${about}: finality verify shows the shortest`;
+      const text = `in ${countWithNoun(count, 'run')}, ${about}: finality verify shows the shortest`;
       return remark('violated-beyond-within', text, { subject, rules: [subject] });
     });
 }

@@ -12,9 +12,9 @@ import type { CompositeBounds } from '../../../sims/systems/composite/model-chec
 import { everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
-import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
+import { faultSetsToProve, proofScopeText, usualFaultsPlus, usualFaultsPlusText } from '../judge/faults-of-proofs.ts';
 import type { ChecksSoFar, Question, QuestionStatus } from '../judge/plan.ts';
-import { proofCheck, refutationCheck, type ShownFailure } from '../judge/proof-checks.ts';
+import { counterexampleSearchCheck, proofCheck, type ShownFailure } from '../judge/proof-checks.ts';
 import type { CompositeCheck } from './composite-checks.ts';
 
 const CLAIMS: readonly string[] = Object.values(COMPOSITE_THEOREMS).map((theorem) => theorem.property);
@@ -28,14 +28,18 @@ interface Round {
 }
 
 function roundsAround(focus: readonly string[]): readonly Round[] {
-  const faults = faultsAroundText(focus);
+  const faults = usualFaultsPlusText(focus);
   return [
-    { isAbout: (id) => CLAIMS.includes(id), faults, setsOf: (draft) => setsToProve(draft, faultsAround(draft, focus)) },
+    {
+      isAbout: (id) => CLAIMS.includes(id),
+      faults,
+      setsOf: (draft) => faultSetsToProve(draft, usualFaultsPlus(draft, focus)),
+    },
     // Under the usual faults alone, the search and the earlier proofs have dealt with the other properties.
     {
       isAbout: (id) => focus.length > 0 && !CLAIMS.includes(id),
       faults,
-      setsOf: (draft) => [faultsAround(draft, focus)],
+      setsOf: (draft) => [usualFaultsPlus(draft, focus)],
     },
     { isAbout: (id) => CLAIMS.includes(id), faults: 'all faults', setsOf: everyFaultOf, isForUntaken: true },
   ];
@@ -57,13 +61,13 @@ export function changeChecks(
     const statuses: readonly QuestionStatus[] = isForUntaken ? ['open', 'proved'] : ['open', 'proved', 'unproved'];
     const proof: CompositeCheck = {
       ...proofCheck(provableOf),
-      scope: () => proofScope(faults),
+      scope: () => proofScopeText(faults),
       takes: (question, status) => isAsked(question) && statuses.includes(status),
       isForUntaken,
       isSkipped: isSettled,
     };
     const refutation: CompositeCheck = {
-      ...refutationCheck(provableOf),
+      ...counterexampleSearchCheck(provableOf),
       takes: (question, status) => isAsked(question) && status === 'unproved',
       isSkipped: (soFar) => soFar.findingsOf(proof) === undefined,
     };

@@ -2,11 +2,11 @@
 
 import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
-import type { WrittenTransitions } from '../judge/written-transitions.ts';
+import type { EditedTransitionCoverage } from '../judge/written-transitions.ts';
 
 export interface VerifiedChange {
   /** Tracks which of the transitions in the draft's file have been taken. */
-  readonly written: WrittenTransitions;
+  readonly written: EditedTransitionCoverage;
   /** The user has fixed the faults with `--allow`. */
   readonly hasChosenFaults: boolean;
   /** An untaken transition leaves nothing undecided, because the user has chosen the faults or accepts the warning `never-ran`. */
@@ -16,5 +16,5 @@ export interface VerifiedChange {
 }
 
 /** Returns a warning for each transition of the file that no search or proof has taken. */
-export const untakenRemarks = (change: VerifiedChange | undefined): readonly Remark[] =>
+export const untakenTransitionWarnings = (change: VerifiedChange | undefined): readonly Remark[] =>
   change?.written.remarks(change.hasChosenFaults, change.missingFaultsOf) ?? [];

@@ -11,12 +11,12 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { property } from '../../../properties/registry.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
 import { sampledFailure } from '../../../sims/model-checker/counterexamples/sampled-failure.ts';
-import { type Closure, checkingClosure } from '../../../sims/model-checker/liveness/closure.ts';
-import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
+import { type ClosureCheckResult, checkingClosure } from '../../../sims/model-checker/liveness/closure.ts';
+import { type InterruptibleWork, withCountAsProgress } from '../../../sims/model-checker/slices.ts';
 import {
-  boundedBecause,
   failuresOfClosure,
   whyClosureIsNotJudged,
+  whySearchStoppedEarly,
 } from '../../../sims/model-checker/verification-result.ts';
 import { fairnessOf } from '../../../sims/systems/composite/fairness.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -26,20 +26,20 @@ import { inSeededRuns } from '../../../sims/systems/composite/model-checked/seed
 import {
   checkingClosureWithoutProof,
   checkingSmallSettings,
-  countSpecialChildren,
+  countChildrenWithOwnMachine,
   faultsOfSmallSettings,
   smallerAct,
 } from '../../../sims/systems/composite/model-checked/small-closure.ts';
-import { eachUpTo } from '../../../sims/systems/composite/proved/faults.ts';
+import { withEveryBudgetSetTo } from '../../../sims/systems/composite/proved/faults.ts';
 import { problemsOf } from '../../../sims/systems/composite/proved/problems.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import {
   type CheckFindings,
   type ChecksSoFar,
-  interruptibly,
   type PlannedCheck,
   type Question,
+  runUnlessStopped,
 } from '../judge/plan.ts';
 import { asShownFailure, type ProofFindings, proofCheck, type ShownFailure } from '../judge/proof-checks.ts';
 import { type MainSearch, mainSearch, type OutcomeOfRuns, type VerifySetting, withMonitors } from './main-search.ts';
@@ -51,7 +51,7 @@ export interface BoundedChecks {
   readonly proofOfMonitors: CompositeCheck<ProofFindings>;
   readonly search: CompositeCheck<MainSearch>;
   readonly proofOfClosure: CompositeCheck<ProofFindings>;
-  readonly searchOfClosure: CompositeCheck<{ readonly closure: Closure }>;
+  readonly searchOfClosure: CompositeCheck<{ readonly closure: ClosureCheckResult }>;
 }
 
 /** The memories of these monitors multiply the states of a search. Theorem 1, NoSplit and NO-TIMEOUT-RELEASE are always searched. */
@@ -67,7 +67,9 @@ const countPreparing = ({ children }: Act): number => children.filter((child) =>
 const proofFor = (acts: readonly Act[], faults: CompositeBounds) =>
   proofCheck<Draft, ShownFailure>(
     (draft) => ({
-      settings: [{ name: 'proof', problems: acts.flatMap((act) => problemsOf(draft, act, eachUpTo(faults, 1))) }],
+      settings: [
+        { name: 'proof', problems: acts.flatMap((act) => problemsOf(draft, act, withEveryBudgetSetTo(faults, 1))) },
+      ],
     }),
     MAX_VIEWS,
   );
@@ -91,8 +93,8 @@ export function boundedChecks(verified: Draft, setting: VerifySetting): BoundedC
     takes: (question) => options.runs > 0 && isClaimed(question),
     async run(draft, _properties, control) {
       const system = new CompositeSystem(draft);
-      const { runs, exercised, violated } = await interruptibly(
-        counting('seeded runs', inSeededRuns(system, act, bounds, options.runs)),
+      const { runs, exercised, violated } = await runUnlessStopped(
+        withCountAsProgress('seeded runs', inSeededRuns(system, act, bounds, options.runs)),
         control,
       );
       const counterexamples = [...violated.values()].map((run) => asShownFailure(sampledFailure(system, run, draft)));
@@ -119,10 +121,10 @@ export function boundedChecks(verified: Draft, setting: VerifySetting): BoundedC
     async run(draft, properties, control, soFar) {
       const proved = provedIn(soFar.findingsOf(proofOfMonitors));
       const monitors = STEP_PROPERTIES.filter(({ id }) => !proved.includes(id));
-      const found = await interruptibly(mainSearch(draft, setting, monitors, outcomeOfRuns(soFar)), control);
+      const found = await runUnlessStopped(mainSearch(draft, setting, monitors, outcomeOfRuns(soFar)), control);
       const { ended, unjudged, exercised } = found.search;
       const unsettled = ended === 'complete' ? unjudged : properties;
-      const why = boundedBecause(found.search, options) ?? 'some run allows both verdicts';
+      const why = whySearchStoppedEarly(found.search, options) ?? 'some run allows both verdicts';
       const gaps = new Map(unsettled.map((id) => [id, why]));
       return {
         ...found,
@@ -141,7 +143,7 @@ function closureChecks(
   setting: VerifySetting,
 ): Pick<BoundedChecks, 'proofOfClosure' | 'searchOfClosure'> {
   const { act, options } = setting;
-  const special = countSpecialChildren(verified);
+  const special = countChildrenWithOwnMachine(verified);
   const sizes = special === 0 ? [2] : [special + 1, special];
   const triesProof = options.searchAlone !== true && options.closure.kind === 'small';
   const proofOfClosure: BoundedChecks['proofOfClosure'] = {
@@ -159,7 +161,7 @@ function closureChecks(
     async run(draft, _properties, control, soFar) {
       // Only in the strict profile is a proof expected, so only there is its failure a reason to search further.
       const missesProof = soFar.findingsOf(proofOfClosure) !== undefined && draft.switches.profile === 'strict';
-      const closure = await interruptibly(checkingTheorem2(draft, setting, missesProof), control);
+      const closure = await runUnlessStopped(checkingTheorem2(draft, setting, missesProof), control);
       const gap = whyClosureIsNotJudged(closure);
       return {
         closure,
@@ -177,7 +179,7 @@ function checkingTheorem2(
   draft: Draft,
   { act, bounds, options }: VerifySetting,
   missesProof: boolean,
-): Slices<Closure> {
+): InterruptibleWork<ClosureCheckResult> {
   const { closure: scope, mostGraphStates, mostStates } = options;
   if (scope.kind !== 'within the bounds')
     return (missesProof ? checkingClosureWithoutProof : checkingSmallSettings)(draft, act, mostStates);

@@ -6,15 +6,15 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
-import { NO_CLOSURE, whyClosureIsNotJudged } from '../../../sims/model-checker/verification-result.ts';
-import { missingBound } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
+import { CLOSURE_LEFT_OUT_REASON, whyClosureIsNotJudged } from '../../../sims/model-checker/verification-result.ts';
+import { whyBoundsCannotExercise } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
 import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { canComeUp, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
 import type { Judgment } from '../judge/plan.ts';
 import type { ShownFailure } from '../judge/proof-checks.ts';
 import type { BoundedChecks, CompositeCheck } from './composite-checks.ts';
 import type { VerifySetting } from './main-search.ts';
-import { isUntaken, UNTAKEN_EXCUSE, verdictOfAnswer } from './one-engine.ts';
+import { isUndecidedForUntakenTransition, UNTAKEN_TRANSITION_NOTE, verdictOfAnswer } from './one-engine.ts';
 
 interface Verification {
   readonly draft: Draft;
@@ -35,13 +35,15 @@ function reportOn(property: Property, verification: Verification): Omit<Explored
   if (blindSpot !== undefined && answer?.verdict !== 'broken')
     return { required: true, excuse: blindSpot, verdict: 'not judged' };
   const notClaimed = isRequired(property, draft) ? null : whyNotClaimed(property, draft);
-  if (answer === undefined) return { required: false, excuse: notClaimed ?? NO_CLOSURE, verdict: 'not judged' };
+  if (answer === undefined)
+    return { required: false, excuse: notClaimed ?? CLOSURE_LEFT_OUT_REASON, verdict: 'not judged' };
 
   const verdict = verdictOfAnswer(answer);
   const inRuns = `in ${judgment.findingsOf(checks.seededRuns)?.runs} seeded runs`;
   if (answer.verdict === 'broken' && answer.by === checks.seededRuns)
     return { required: true, excuse: `falls ${inRuns}`, verdict };
-  if (isUntaken(answer)) return { required: notClaimed === null, excuse: notClaimed ?? UNTAKEN_EXCUSE, verdict };
+  if (isUndecidedForUntakenTransition(answer))
+    return { required: notClaimed === null, excuse: notClaimed ?? UNTAKEN_TRANSITION_NOTE, verdict };
   const searches: readonly CompositeCheck[] = [
     checks.proofOfMonitors,
     checks.search,
@@ -83,5 +85,5 @@ const whyNotSearched = ({ id }: Property): string =>
 /** Returns null if the property's situation can come up in this act within these bounds. */
 function whyNotExercisable(property: Property, { draft, setting: { act, bounds } }: Verification): string | null {
   if (!canComeUp(property, act)) return 'cannot come up in so small a composite';
-  return missingBound(property.id, bounds, act, draft);
+  return whyBoundsCannotExercise(property.id, bounds, act, draft);
 }

@@ -11,16 +11,20 @@ import { engineRemarks, lostProofRemark } from '../../../properties/results/rema
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { closureText } from '../../../sims/model-checker/liveness/closure.ts';
 import { coverageOf } from '../../../sims/model-checker/search/coverage.ts';
-import { searchFigures, splitFailures, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import {
+  searchFigures,
+  splitFailures,
+  type VerificationOutput,
+} from '../../../sims/model-checker/verification-result.ts';
 import { blindSpots } from '../../../sims/systems/composite/model-checked/blind-spots.ts';
 import { namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import type { Estimate } from '../../../sims/systems/composite/model-checked/estimate.ts';
 import { smallSettingsText } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
 import { judge, lostProofs } from '../judge/judge.ts';
-import type { ChecksSoFar, Judgment, Question, WorkControl } from '../judge/plan.ts';
+import type { ChecksSoFar, Judgment, Question, StopAndProgressCallbacks } from '../judge/plan.ts';
 import type { ShownFailure } from '../judge/proof-checks.ts';
-import { untakenRemarks, type VerifiedChange } from './change.ts';
+import { untakenTransitionWarnings, type VerifiedChange } from './change.ts';
 import { changeChecks } from './change-checks.ts';
 import { boundedChecks, type CompositeCheck, provedIn } from './composite-checks.ts';
 import { propertyReports } from './composite-verdicts.ts';
@@ -45,9 +49,9 @@ function questionsOf(draft: Draft, { options: { closure } }: VerifySetting): rea
 export async function verificationOfComposite(
   draft: Draft,
   setting: VerifySetting,
-  control: WorkControl,
+  control: StopAndProgressCallbacks,
   change?: CompositeChange,
-): Promise<Verified> {
+): Promise<VerificationOutput> {
   const { act, bounds, options } = setting;
   const questions = questionsOf(draft, setting);
   const bounded = boundedChecks(draft, setting);
@@ -113,7 +117,7 @@ export async function verificationOfComposite(
       : closureText(closure, closureSettings),
     coverage: coverageOf(main.space.machines, main.search.transitions),
     failures: summaries,
-    ...engineRemarks([...ofLostProofs, ...(isSettled(judgment) ? [] : untakenRemarks(change))]),
+    ...engineRemarks([...ofLostProofs, ...(isSettled(judgment) ? [] : untakenTransitionWarnings(change))]),
   };
   const tables = [
     ...checks.flatMap((check) => judgment.findingsOf(check)?.tables ?? []),
@@ -133,7 +137,7 @@ async function lostProofRemarks(
   baseline: Draft,
   { answers }: Judgment<Draft, ShownFailure>,
   ofChange: readonly CompositeCheck[],
-  control: WorkControl,
+  control: StopAndProgressCallbacks,
 ): Promise<readonly Remark[]> {
   const unproved = answers.filter(
     (answer) => answer.verdict === 'passed' && ofChange.some((check) => check === answer.failedProof?.by),

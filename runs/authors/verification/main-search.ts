@@ -4,14 +4,14 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { monitorSettingsFor, type Property, type PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import type { Searchable } from '../../../sims/model-checker/assembly.ts';
+import type { ModelWithinBounds } from '../../../sims/model-checker/assembly.ts';
 import { failureOf, type ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
 import type { TracedPath } from '../../../sims/model-checker/counterexamples/path.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { LARGE_LEVEL } from '../../../sims/model-checker/search/options.ts';
 import type { StateSearchResult } from '../../../sims/model-checker/search/result.ts';
-import { exploring } from '../../../sims/model-checker/search/search.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
+import { searchingStates } from '../../../sims/model-checker/search/search.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { findingShortestPaths } from '../../../sims/model-checker/verification.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -56,12 +56,12 @@ export function* mainSearch(
   { act, bounds, options }: VerifySetting,
   monitors: readonly Property[],
   runs: OutcomeOfRuns,
-): Slices<MainSearch> {
+): InterruptibleWork<MainSearch> {
   const searchable = searchableComposite(draft, act, bounds);
   const space = new StateSpace(searchable.assembly(monitors), options);
   const estimate = yield* estimatingIfTooLarge(draft, act, bounds, monitors, options);
   const claimed = monitors.filter((monitor) => isRequired(monitor, draft)).map(({ id }) => id);
-  const explored = yield* exploring(space, {
+  const explored = yield* searchingStates(space, {
     ...options,
     // There are no invariants on states besides the monitors.
     never: [],
@@ -83,12 +83,12 @@ export function* mainSearch(
 
 /** Returns a path for each violated property: the shortest in registry steps, or that of the main search if none is shorter. */
 function* findingCounterexamples(
-  searchable: Searchable,
+  searchable: ModelWithinBounds,
   monitors: readonly Property[],
   options: VerificationOptions,
   space: StateSpace,
   { violated, ended }: StateSearchResult,
-): Slices<ReadonlyMap<string, TracedPath>> {
+): InterruptibleWork<ReadonlyMap<string, TracedPath>> {
   const paths = new Map(
     violated.map((violation) => [violation.id, pathToViolation(space, violation, options.symmetry, searchable.nameOf)]),
   );

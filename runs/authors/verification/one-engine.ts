@@ -6,28 +6,28 @@
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { splitFailures, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import { splitFailures, type VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
 import type { CrossChecked } from '../../../sims/prover/cross-check.ts';
 import { judge } from '../judge/judge.ts';
 import {
   type CheckFindings,
   type ChecksSoFar,
-  interruptibly,
   type JudgeAnswer,
   type JudgedCounterexample,
   type PlannedCheck,
-  type WorkControl,
+  runUnlessStopped,
+  type StopAndProgressCallbacks,
 } from '../judge/plan.ts';
-import { untakenRemarks, type VerifiedChange } from './change.ts';
+import { untakenTransitionWarnings, type VerifiedChange } from './change.ts';
 
 export interface EnginePlan<Model> {
   readonly properties: readonly { readonly id: string }[];
-  search(model: Model): Slices<Verified>;
+  search(model: Model): InterruptibleWork<VerificationOutput>;
   /** The same with all faults, if the search has only the usual ones. */
-  readonly searchWithAllFaults?: ((model: Model) => Slices<Verified>) | undefined;
+  readonly searchWithAllFaults?: ((model: Model) => InterruptibleWork<VerificationOutput>) | undefined;
   /** Seeded runs, which reach what the bounds of the search leave out. */
-  readonly seededRuns?: (() => Slices<CrossChecked>) | undefined;
+  readonly seededRuns?: (() => InterruptibleWork<CrossChecked>) | undefined;
   readonly change?: VerifiedChange | undefined;
 }
 
@@ -52,31 +52,31 @@ export function verdictOfAnswer<Draft, Shown extends JudgedCounterexample>(
   return answer.verdict === 'broken' ? 'violated' : 'held';
 }
 
-export const isUntaken = <Draft, Shown extends JudgedCounterexample>(
+export const isUndecidedForUntakenTransition = <Draft, Shown extends JudgedCounterexample>(
   answer: JudgeAnswer<Draft, Shown> | undefined,
 ): boolean => answer?.verdict === 'undecided' && answer.why === 'untaken transition';
 
 /** The note in a property's row. The warnings of the result name the transition. */
-export const UNTAKEN_EXCUSE = 'a written transition never ran';
+export const UNTAKEN_TRANSITION_NOTE = 'a written transition never ran';
 
-export async function verificationBy<Model>(
+export async function verifyWithEnginePlan<Model>(
   model: Model,
   plan: EnginePlan<Model>,
-  control: WorkControl,
-): Promise<Verified> {
-  type Found = CheckFindings<JudgedCounterexample> & { readonly verified: Verified };
+  control: StopAndProgressCallbacks,
+): Promise<VerificationOutput> {
+  type Found = CheckFindings<JudgedCounterexample> & { readonly verified: VerificationOutput };
   const checkOf = (search: EnginePlan<Model>['search']): PlannedCheck<Model, JudgedCounterexample, Found> => ({
     role: 'search',
     takes: () => true,
     async run(searched) {
-      const verified = await interruptibly(search(searched), control);
+      const verified = await runUnlessStopped(search(searched), control);
       return { ...findingsIn(verified.result.properties), tables: verified.tables ?? [], verified };
     },
   });
   const { properties, search, searchWithAllFaults, seededRuns, change } = plan;
   const first = { ...checkOf(search), isIndispensable: true };
   const wider = searchWithAllFaults === undefined ? [] : [{ ...checkOf(searchWithAllFaults), isForUntaken: true }];
-  const latest = (soFar: ChecksSoFar<JudgedCounterexample>): Verified =>
+  const latest = (soFar: ChecksSoFar<JudgedCounterexample>): VerificationOutput =>
     ([first, ...wider].flatMap((check) => soFar.findingsOf(check) ?? []).at(-1) as Found).verified;
   const hasFailures = (soFar: ChecksSoFar<JudgedCounterexample>): boolean => latest(soFar).result.failures.length > 0;
   /** A search that has failed or was cut off says nothing about what can be reached. */
@@ -100,10 +100,14 @@ export async function verificationBy<Model>(
   const rowOf = (row: ExploredProperty): ExploredProperty => {
     const answer = judgment.answerOn(row.property);
     if (answer === undefined) return row;
-    return { ...row, verdict: verdictOfAnswer(answer), ...(isUntaken(answer) && { excuse: UNTAKEN_EXCUSE }) };
+    return {
+      ...row,
+      verdict: verdictOfAnswer(answer),
+      ...(isUndecidedForUntakenTransition(answer) && { excuse: UNTAKEN_TRANSITION_NOTE }),
+    };
   };
   const { result } = verified;
-  const remarks = isSettled(judgment) ? [] : untakenRemarks(change);
+  const remarks = isSettled(judgment) ? [] : untakenTransitionWarnings(change);
   return {
     ...verified,
     interrupted: verified.interrupted || control.stop(),
@@ -116,20 +120,20 @@ export async function verificationBy<Model>(
 }
 
 function checkOfRuns<Model>(
-  seededRuns: () => Slices<CrossChecked>,
+  seededRuns: () => InterruptibleWork<CrossChecked>,
 ): PlannedCheck<Model, JudgedCounterexample, CheckFindings<JudgedCounterexample> & CrossChecked> {
   return {
     role: 'extra search',
     takes: () => true,
     async run(_model, _properties, control) {
-      const sample = await interruptibly(seededRuns(), control);
+      const sample = await runUnlessStopped(seededRuns(), control);
       return { ...sample, counterexamples: [...sample.violated.keys()].map((property) => ({ property })) };
     },
   };
 }
 
 /** The runs are made only after a search without a failure, so all failures are theirs. */
-function withSeededRuns(searched: Verified, sample: CrossChecked | undefined): Verified {
+function withSeededRuns(searched: VerificationOutput, sample: CrossChecked | undefined): VerificationOutput {
   if (sample === undefined) return searched;
   const { summaries, files, traces } = splitFailures([...sample.violated.values()]);
   const excuse = `in ${sample.runs} seeded runs, though not in the search`;

@@ -1,5 +1,5 @@
 /**
- * Runs `finality prove`, under which only a proof counts as a pass. Searches and seeded runs can still break a property. A `Provable` is the prover's
+ * Runs `finality prove`, under which only a proof counts as a pass. Searches and seeded runs can still break a property. A `ProverInput` is the prover's
  * description of a draft, and a *view* is one of the prover's abstract states.
  */
 
@@ -9,18 +9,18 @@ import type { ProofResult, ProvedProperty } from '../../../properties/results/re
 import type { FailureFile, FoundTrace } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { splitFailures } from '../../../sims/model-checker/verification-result.ts';
 import type { Attempt } from '../../../sims/prover/attempt.ts';
-import { isAttempted, type Provable, settingsWithout } from '../../../sims/prover/provable.ts';
+import { isAttempted, type ProverInput, settingsWithout } from '../../../sims/prover/provable.ts';
 import { judge } from '../judge/judge.ts';
-import type { JudgeAnswer, PlannedCheck, Question, WorkControl } from '../judge/plan.ts';
+import type { JudgeAnswer, PlannedCheck, Question, StopAndProgressCallbacks } from '../judge/plan.ts';
 import {
-  crossCheck,
+  counterexampleSearchCheck,
   type ProofFindings,
   proofCheck,
-  refutationCheck,
   type ShownFailure,
+  seededRunsCheck,
 } from '../judge/proof-checks.ts';
-import { untakenRemarks, type VerifiedChange } from './change.ts';
-import { isUntaken, UNTAKEN_EXCUSE } from './one-engine.ts';
+import { untakenTransitionWarnings, type VerifiedChange } from './change.ts';
+import { isUndecidedForUntakenTransition, UNTAKEN_TRANSITION_NOTE } from './one-engine.ts';
 
 export interface ProofOptions {
   readonly maxViews: number;
@@ -42,27 +42,27 @@ type Verdict = Pick<ProvedProperty, 'verdict' | 'remark' | 'view' | 'exercised'>
 const LEFT_TO_VERIFY = { verdict: 'left to verify', remark: null, view: null } as const;
 
 export async function proofOfDraft(
-  provable: Provable,
+  provable: ProverInput,
   { maxViews, runs = 0, only, change }: ProofOptions,
-  control: WorkControl,
+  control: StopAndProgressCallbacks,
 ): Promise<Proved> {
   const { system, subject, assumptions, settings } = provable;
   const properties = system.properties.filter(({ id }) => only?.includes(id) ?? true);
   const claimed = properties.filter((each) => provable.unclaimed(each) === null).map(({ id }): string => id);
   const isClaimed = ({ property }: Question): boolean => claimed.includes(property);
   const questions = properties.map(({ id }) => ({ property: id }));
-  const proof: PlannedCheck<Provable, ShownFailure, ProofFindings> = {
+  const proof: PlannedCheck<ProverInput, ShownFailure, ProofFindings> = {
     ...proofCheck((draft) => draft, maxViews),
     takes: ({ property }) => isAttempted(provable, property),
     isIndispensable: true,
   };
-  const refutation: PlannedCheck<Provable, ShownFailure> = {
-    ...refutationCheck((draft) => draft),
+  const refutation: PlannedCheck<ProverInput, ShownFailure> = {
+    ...counterexampleSearchCheck((draft) => draft),
     takes: (question, status) => only === undefined && isClaimed(question) && status === 'unproved',
   };
   /** Seeded runs check every claimed property, including those that are proved or left to `verify`. */
   const seededRuns = {
-    ...crossCheck(runs),
+    ...seededRunsCheck(runs),
     takes: ((question, status) => runs > 0 && isClaimed(question) && status !== 'broken') as typeof proof.takes,
   };
   const judgment = await judge(
@@ -106,7 +106,7 @@ export async function proofOfDraft(
       .map((given) => ({ given, states: [...(attempt.summary.get(given) ?? [])].sort() })),
     seededRuns: judgment.findingsOf(seededRuns)?.runs ?? 0,
     unreached: hasSomeProof ? (change?.written.untakenNames ?? []) : [],
-    ...remarksField(hasSomeProof ? untakenRemarks(change) : []),
+    ...remarksField(hasSomeProof ? untakenTransitionWarnings(change) : []),
     ...(provable.unchecked && { unchecked: provable.unchecked }),
     properties: [...rows, ...ofFile],
     failures: summaries,
@@ -117,8 +117,8 @@ export async function proofOfDraft(
 /** A property that is proved is reported as proved even if the draft does not claim it. */
 function verdictOn(
   property: Property,
-  answer: JudgeAnswer<Provable, ShownFailure> | undefined,
-  provable: Provable,
+  answer: JudgeAnswer<ProverInput, ShownFailure> | undefined,
+  provable: ProverInput,
   attempt: Attempt,
 ): Verdict {
   const unproved = attempt.unproved.get(property.id);
@@ -142,7 +142,7 @@ function verdictOn(
   if (!isAttempted(provable, property.id)) return LEFT_TO_VERIFY;
   return {
     verdict: 'not proved',
-    remark: isUntaken(answer) ? UNTAKEN_EXCUSE : 'the proof was interrupted',
+    remark: isUndecidedForUntakenTransition(answer) ? UNTAKEN_TRANSITION_NOTE : 'the proof was interrupted',
     view: null,
   };
 }

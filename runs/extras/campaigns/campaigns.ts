@@ -9,26 +9,26 @@ import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import {
-  Chain,
   headerLine,
   type QueuedCampaign,
   type RunHeader,
   type RunUnit,
+  UnitDigestChain,
   unitLine,
 } from '../../../reports/index.ts';
 import { blockKey, blockValue } from '../../../sims/run/campaign/block-journal.ts';
 import type { BlockResult } from '../../../sims/run/campaign/block-result.ts';
 import { type Block, blocksOf } from '../../../sims/run/campaign/parts.ts';
 import type { ReadPlan, StoredPlan } from '../../../sims/run/campaign/stored-plan.ts';
-import type { SentDraft, System } from '../../../sims/system.ts';
+import type { DraftForThread, System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit-code.ts';
 import { systemFrom } from '../../inputs/recorded-system.ts';
 import { systemNamed, systemOf } from '../../kinds/engines.ts';
-import { canAddUp, readPlanOf } from '../../store/migrations/campaign-shards.ts';
+import { canMergeShardsOfRelease, readPlanOf } from '../../store/migrations/campaign-shards.ts';
 import { runInText } from '../../store/run-file.ts';
 import { VERSION } from '../../version.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';
-import { QUEUE } from './tables.ts';
+import { QUEUE_SCHEMA } from './tables.ts';
 
 /** Names the queue's task. A worker takes only the jobs of its own release, and of the draft `file` that it was given. */
 export const taskOf = (release: string, file?: string): string =>
@@ -44,19 +44,19 @@ export const blockJob = z.object({ campaign: z.string(), from: z.int().min(0), r
  * each block's first run and number of runs.
  */
 const ADD = `
-select count(*)::int as number from ${QUEUE}.add_jobs(array(
-  select json_populate_record(null::${QUEUE}.job_spec, json_build_object(
+select count(*)::int as number from ${QUEUE_SCHEMA}.add_jobs(array(
+  select json_populate_record(null::${QUEUE_SCHEMA}.job_spec, json_build_object(
     'identifier', $2::text, 'max_attempts', $3::int, 'job_key', $1::text || ' ' || first_run,
     'payload', json_build_object('campaign', $1::text, 'from', first_run, 'runs', runs)))
   from unnest($4::int[], $5::int[]) as planned (first_run, runs)
   where not exists (select from finality.blocks where campaign = $1 and blocks.first_run = planned.first_run)
-    and not exists (select from ${QUEUE}.jobs where key = $1 || ' ' || planned.first_run)
+    and not exists (select from ${QUEUE_SCHEMA}.jobs where key = $1 || ' ' || planned.first_run)
   order by first_run))`;
 
 /** Gives all attempts back to the jobs that have used them up. */
 const RETRY = `
-select count(*)::int as number from ${QUEUE}.reschedule_jobs(
-  array(select id from ${QUEUE}.jobs where key like $1 || ' %' and locked_at is null and attempts >= max_attempts),
+select count(*)::int as number from ${QUEUE_SCHEMA}.reschedule_jobs(
+  array(select id from ${QUEUE_SCHEMA}.jobs where key like $1 || ' %' and locked_at is null and attempts >= max_attempts),
   run_at => now(), attempts => 0, max_attempts => $2)`;
 
 const numberRow = z.object({ number: z.int() });
@@ -66,7 +66,10 @@ const DRAFT = 'draft';
 
 function linesOf(header: RunHeader, { sent }: Pick<System, 'sent'>): readonly string[] {
   const first = headerLine(header);
-  return [first, ...(typeof sent === 'string' ? [] : [unitLine({ key: DRAFT, value: sent }, new Chain(first))])];
+  return [
+    first,
+    ...(typeof sent === 'string' ? [] : [unitLine({ key: DRAFT, value: sent }, new UnitDigestChain(first))]),
+  ];
 }
 
 export interface Enqueued {
@@ -96,7 +99,7 @@ export async function enqueueCampaign(
 
 /** Rebuilds the system from the stored draft. The digest in the plan later shows whether the draft is intact. */
 const draftSent = (name: string, sent: unknown): Parsed<System> =>
-  sent === undefined ? systemNamed(name) : parsed(systemOf(sent as SentDraft));
+  sent === undefined ? systemNamed(name) : parsed(systemOf(sent as DraftForThread));
 
 export interface Planned extends ReadPlan {
   readonly header: RunHeader;
@@ -116,7 +119,7 @@ export async function plannedCampaign(database: Database, name: string, file?: s
     throw new DatabaseProblem(`${name} needs the code of ${draft}`, remedy, undefined, EXIT.badInput);
   };
   const read = run.ok ? readPlanOf(run.value.header, named) : run;
-  if (run.ok && !canAddUp(run.value.header))
+  if (run.ok && !canMergeShardsOfRelease(run.value.header))
     throw new DatabaseProblem(
       `${name} was enqueued by release ${run.value.header.release}, and this is ${VERSION}`,
       'use the same release on every machine: another one may come to other results',
@@ -175,7 +178,7 @@ const PROGRESS = `
 with jobs as (
   select split_part(key, ' ', 1) as campaign, split_part(key, ' ', 2)::int as first_run, attempts, last_error,
     case when locked_at is not null then 'doing' when attempts >= max_attempts then 'failed' else 'waiting' end as state
-  from ${QUEUE}.jobs where key is not null
+  from ${QUEUE_SCHEMA}.jobs where key is not null
 ), open as (
   select * from jobs where not exists (
     select from finality.blocks where blocks.campaign = jobs.campaign and blocks.first_run = jobs.first_run)
@@ -202,8 +205,8 @@ export async function removeCampaign(database: Database, name: string): Promise<
   return database.transaction(async (client) => {
     const sql = 'delete from finality.campaigns where name = $1 returning 1 as number';
     const removed = await rowsOf(client, numberRow, sql, [name]);
-    const open = `select id from ${QUEUE}.jobs where key like $1 || ' %'`;
-    await rowsOf(client, z.unknown(), `select id from ${QUEUE}.complete_jobs(array(${open}))`, [name]);
+    const open = `select id from ${QUEUE_SCHEMA}.jobs where key like $1 || ' %'`;
+    await rowsOf(client, z.unknown(), `select id from ${QUEUE_SCHEMA}.complete_jobs(array(${open}))`, [name]);
     return removed.length > 0;
   });
 }

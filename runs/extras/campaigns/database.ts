@@ -7,7 +7,7 @@ import type * as z from 'zod';
 import { isLoopback, MISSING_TLS_OPTION } from '../../../conformance/io/address.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { EXIT, type ExitCode } from '../../exit-code.ts';
-import { systemReason } from '../../files.ts';
+import { fileErrorText } from '../../files.ts';
 import { InputError } from '../../input-error.ts';
 import { VERSION } from '../../version.ts';
 
@@ -38,7 +38,7 @@ export class DatabaseProblem extends Error {
   }
 
   /** Whether the error is temporary, so that a retry may succeed. */
-  get isLost(): boolean {
+  get maySucceedOnRetry(): boolean {
     return TEMPORARY_CODES.test(this.code ?? '');
   }
 }
@@ -148,7 +148,7 @@ function urlOf(text: string | undefined): Parsed<string> {
     return isRemote && !statesTls ? refused('', MISSING_TLS_OPTION.reason, MISSING_TLS_OPTION.remedy) : parsed(text);
   } catch (error) {
     if ((error as { readonly code?: unknown }).code === 'ERR_INVALID_URL' || error instanceof URIError) return bad;
-    return refused('', `a file that it names: ${systemReason(error)}`, 'check sslrootcert, sslcert and sslkey');
+    return refused('', `a file that it names: ${fileErrorText(error)}`, 'check sslrootcert, sslcert and sslkey');
   }
 }
 

@@ -7,7 +7,7 @@ import type pg from 'pg';
 import * as z from 'zod';
 import { VERSION } from '../../version.ts';
 import { CONNECTION_FAILED, type Database, DatabaseProblem, rowsOf } from './database.ts';
-import { LOCKS, QUEUE } from './tables.ts';
+import { ADVISORY_LOCK_KEY, QUEUE_SCHEMA } from './tables.ts';
 
 /** Makes the server close the connection of a machine that has been silent for 25 s. */
 const KEEPALIVE = `select set_config('tcp_keepalives_idle', '10', false), set_config('tcp_keepalives_interval', '5', false),
@@ -16,11 +16,11 @@ const KEEPALIVE = `select set_config('tcp_keepalives_idle', '10', false), set_co
 /** Registers a worker and takes its lock in one statement, so that no other worker sees the row without the lock. */
 const ENTER = `with me as (
   insert into finality.workers (release, host, process, threads) values ($1, $2, $3, $4) returning id
-) select id, pg_advisory_lock(${LOCKS}, id)::text from me`;
+) select id, pg_advisory_lock(${ADVISORY_LOCK_KEY}, id)::text from me`;
 
 const idRow = z.object({ id: z.int() });
 
-export class Presence {
+export class WorkerLivenessLock {
   private readonly client: pg.PoolClient;
   private readonly id: number;
   private isLost = false;
@@ -37,12 +37,12 @@ export class Presence {
     client.on('end', lose);
   }
 
-  static async enter(database: Database, threads: number): Promise<Presence> {
+  static async enter(database: Database, threads: number): Promise<WorkerLivenessLock> {
     const client = await database.connection();
     await rowsOf(client, z.unknown(), KEEPALIVE);
     const [row] = await rowsOf(client, idRow, ENTER, [VERSION, hostname(), process.pid, threads]);
     if (row === undefined) throw new Error('a row that was written did not come back');
-    return new Presence(client, row.id);
+    return new WorkerLivenessLock(client, row.id);
   }
 
   /** Records the id of the worker's graphile-worker pool, by which its jobs are locked. Call this before the worker takes its first job. */
@@ -82,9 +82,9 @@ export class Presence {
 
 /** Removes the workers whose lock is free, and returns their jobs to the queue. `own` is the caller's id: a session can always take its own lock again. */
 export async function requeueJobsOfDeadWorkers(client: pg.Pool | pg.ClientBase, own: number = 0): Promise<void> {
-  const dead = `delete from finality.workers where id <> $1 and pg_try_advisory_xact_lock(${LOCKS}, id)`;
+  const dead = `delete from finality.workers where id <> $1 and pg_try_advisory_xact_lock(${ADVISORY_LOCK_KEY}, id)`;
   await rowsOf(client, z.unknown(), dead, [own]);
-  const held = `select distinct locked_by from ${QUEUE}.jobs where locked_by is not null
+  const held = `select distinct locked_by from ${QUEUE_SCHEMA}.jobs where locked_by is not null
     and not exists (select from finality.workers where pool = locked_by)`;
-  await rowsOf(client, z.unknown(), `select ${QUEUE}.force_unlock_workers(array(${held}))::text`);
+  await rowsOf(client, z.unknown(), `select ${QUEUE_SCHEMA}.force_unlock_workers(array(${held}))::text`);
 }

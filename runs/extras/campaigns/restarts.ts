@@ -11,7 +11,7 @@ const [FIRST_PAUSE_MS, LONGEST_PAUSE_MS] = [250, 10_000];
  * Calls `work` again each time that the connection is lost, until it ends or the database has been unreachable for too long. `work` must call `reached` once
  * the database has answered. Until then nothing is retried, since the command line is probably wrong.
  */
-export async function throughRestarts<T>(
+export async function retryWhileDatabaseRestarts<T>(
   work: (reached: () => void) => Promise<T>,
   pause: (ms: number) => Promise<void>,
 ): Promise<T> {
@@ -25,7 +25,7 @@ export async function throughRestarts<T>(
         [wasReached, awaySince, next] = [true, undefined, FIRST_PAUSE_MS];
       });
     } catch (error) {
-      if (!wasReached || !(error instanceof DatabaseProblem) || !error.isLost) throw error;
+      if (!wasReached || !(error instanceof DatabaseProblem) || !error.maySucceedOnRetry) throw error;
       if (awaySince === undefined) notice(`the database is away (${error.message}); it is tried for five minutes`);
       awaySince ??= performance.now();
       if (performance.now() - awaySince > GIVE_UP_AFTER_MS) throw error;

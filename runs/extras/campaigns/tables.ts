@@ -9,10 +9,10 @@ import { asDatabaseProblem, type Database, DatabaseProblem, rowsOf } from './dat
 
 const { Logger, runMigrations } = bundledLibrary('graphile-worker');
 
-export const QUEUE = 'finality_queue';
+export const QUEUE_SCHEMA = 'finality_queue';
 
 /** The first key of all our advisory locks ("FIN" in ASCII). The second key is 0 for the installation of these tables, or a worker's id. */
-export const LOCKS = 0x46494e;
+export const ADVISORY_LOCK_KEY = 0x46494e;
 
 const VERSION_OF_TABLES = 1;
 
@@ -47,14 +47,14 @@ create table finality.workers (
 );`;
 
 /** A logger for graphile-worker that prints only if FINALITY_DEBUG is set. */
-export const QUIET = new Logger(() => (level, message) => {
+export const DEBUG_ONLY_LOGGER = new Logger(() => (level, message) => {
   if (process.env.FINALITY_DEBUG !== undefined) notice(`queue, ${level}: ${message}`);
 });
 
 const versionRow = z.object({ number: z.int(), role: z.string(), owner: z.string(), isOwner: z.boolean() });
 const VERSION_QUERY = `
 select number, current_user as role, pg_get_userbyid(nspowner) as owner, pg_has_role(nspowner, 'usage') as "isOwner"
-from finality.version, pg_namespace where nspname = '${QUEUE}'`;
+from finality.version, pg_namespace where nspname = '${QUEUE_SCHEMA}'`;
 
 /** Whether the tables exist. It throws if they have another version, or if the current role may not use the queue. */
 export async function isInstalled(database: Database): Promise<boolean> {
@@ -84,7 +84,7 @@ export async function isInstalled(database: Database): Promise<boolean> {
  */
 const FOREIGN_SCHEMAS = `
 select nspname as name from pg_namespace n
-where nspname = 'finality' or nspname = '${QUEUE}'
+where nspname = 'finality' or nspname = '${QUEUE_SCHEMA}'
   and exists (select from pg_class where relnamespace = n.oid)
   and not exists (
     select from pg_class c join pg_attribute on attrelid = c.oid
@@ -104,10 +104,10 @@ export async function install(database: Database): Promise<void> {
   if (await isInstalled(database)) return;
   const client = await database.connection();
   try {
-    await rowsOf(client, z.unknown(), `select pg_advisory_lock(${LOCKS}, 0)`);
+    await rowsOf(client, z.unknown(), `select pg_advisory_lock(${ADVISORY_LOCK_KEY}, 0)`);
     if (await isInstalled(database)) return;
     await refuseForeignSchemas(database);
-    await runMigrations({ pgPool: database.pool, schema: QUEUE, logger: QUIET });
+    await runMigrations({ pgPool: database.pool, schema: QUEUE_SCHEMA, logger: DEBUG_ONLY_LOGGER });
     await client.query(TABLES);
   } catch (error) {
     throw asDatabaseProblem(error);

@@ -6,15 +6,21 @@ import { SWITCHES } from '../../../model/composite/switches.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../../properties/property.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
 import type { TraceResult } from '../../../properties/results/trace-result.ts';
-import { traceText, withOptions } from '../../../reports/index.ts';
+import { flagsAsOptionsField, traceText } from '../../../reports/index.ts';
 import { filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { usageError } from '../../input-error.ts';
 import { choiceFrom, draftFrom } from '../../inputs/documents.ts';
 import { familyDraftFrom, familyFrom } from '../../inputs/drafts/family-draft.ts';
 import type { ByteSource } from '../../inputs/stream.ts';
 import { type DraftInput, isPath, pathOf, resolveDraftInput } from '../../library/given.ts';
-import { beginWithOptions } from '../../library/option-names.ts';
-import { type Control, finish, type Outcome, openRun, type RunOptions } from '../../library/outcome.ts';
+import { removeOldOutputsAndCheckOptions } from '../../library/option-names.ts';
+import {
+  type AbortAndProgressOptions,
+  finishRunAndReport,
+  type Outcome,
+  openRun,
+  type RunOptions,
+} from '../../library/outcome.ts';
 import { refuseOverwriting } from '../../store/results.ts';
 import { headerOf } from '../../store/run-header.ts';
 import { checkTrace } from './journals.ts';
@@ -22,7 +28,7 @@ import { checkTrace } from './journals.ts';
 /** A path or file URL; the lines, each as text or as a value, with the header first; or a stream of bytes. */
 export type TraceInput = string | URL | readonly (string | object)[] | AsyncIterable<Uint8Array | string>;
 
-export interface CheckOptions extends Omit<RunOptions, keyof Control | 'resume'> {
+export interface CheckOptions extends Omit<RunOptions, keyof AbortAndProgressOptions | 'resume'> {
   /** Judges a composite by this draft's readings, claims and own properties, whatever the header names. */
   readonly draft?: DraftInput;
   /**
@@ -46,7 +52,7 @@ export interface CheckOptions extends Omit<RunOptions, keyof Control | 'resume'>
  * expect(ok, text).toBe(true);
  */
 export async function check(trace: TraceInput, options: CheckOptions = {}): Promise<Outcome<TraceResult>> {
-  beginWithOptions('check', options);
+  removeOldOutputsAndCheckOptions('check', options);
   const path = isPath(trace) ? pathOf(trace) : undefined;
   refuseOverwriting(path, options);
   const { trust, rogueCoordinator = false } = options;
@@ -62,7 +68,7 @@ export async function check(trace: TraceInput, options: CheckOptions = {}): Prom
     named,
   });
   const flags = { trust, draft: asked?.name, require: options.require?.join(), 'rogue-coordinator': rogueCoordinator };
-  const result = { ...checked, ...withOptions(flags) };
+  const result = { ...checked, ...flagsAsOptionsField(flags) };
   const [files, build] = path === undefined ? [[], 'unknown' as const] : [[path], 'files' as const];
   const draftFiles = asked === undefined || asked.definition !== undefined ? [] : filesOfOptions({ draft: asked.name });
   const plan = {
@@ -73,7 +79,12 @@ export async function check(trace: TraceInput, options: CheckOptions = {}): Prom
     ...(rogueCoordinator && { rogueCoordinator }),
   };
   const run = openRun(headerOf('trace', [...files, ...draftFiles], plan, null, build), options);
-  return finish(run, { kind: 'trace', result }, (paint, isVerbose) => traceText(result, paint, isVerbose), options);
+  return finishRunAndReport(
+    run,
+    { kind: 'trace', result },
+    (paint, isVerbose) => traceText(result, paint, isVerbose),
+    options,
+  );
 }
 
 /** No property of a delegated task or of a saga depends on its draft, so such a draft is only read. */

@@ -9,17 +9,17 @@ import { TraceCheck, type TraceCheckOptions } from '../../../extras/incidents/tr
 import { unitWarning } from '../../../model/files/times.ts';
 import type { Recovery } from '../../../properties/results/recovery.ts';
 import type { TraceResult } from '../../../properties/results/trace-result.ts';
-import { shownName } from '../../files.ts';
+import { pathForMessage } from '../../files.ts';
 import { orThrow } from '../../input-error.ts';
 import { HeapGuard } from '../../inputs/heap-guard.ts';
 import { withoutSecrets } from '../../inputs/recorded.ts';
 import { type ByteSource, streamInto } from '../../inputs/stream.ts';
 import { notice } from '../../notices.ts';
-import { concealingBesideNames } from '../../secrets.ts';
+import { secretHiderThatKeepsNames } from '../../secrets.ts';
 
 /** Checks a trace, and stops at the first malformed line. Only the heap limits how many composites may be open at once. */
 export const checkTrace = (source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> =>
-  withoutSecrets(concealingBesideNames(process.env), () => resultOfTrace(source, name, options));
+  withoutSecrets(secretHiderThatKeepsNames(process.env), () => resultOfTrace(source, name, options));
 
 async function resultOfTrace(source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> {
   const check = new TraceCheck({ mostOpen: Number.POSITIVE_INFINITY, ...options });
@@ -34,14 +34,14 @@ const JOURNAL_SHARE = 0.5;
 const SAGAS_BETWEEN_CHECKS = 64;
 
 export const recoveryOfFiles = (question: RecoveryQuestion): Promise<Recovery> =>
-  withoutSecrets(concealingBesideNames(process.env), () => recoveryFrom(question));
+  withoutSecrets(secretHiderThatKeepsNames(process.env), () => recoveryFrom(question));
 
 async function recoveryFrom(question: RecoveryQuestion): Promise<Recovery> {
-  const names = question.files.map(shownName).join(', ');
+  const names = question.files.map(pathForMessage).join(', ');
   const heap = new HeapGuard(JOURNAL_SHARE);
   const journal = new SagaJournal(question.workflows);
   for (const path of question.files) {
-    const name = shownName(path);
+    const name = pathForMessage(path);
     journal.begin(name);
     orThrow(name, await streamInto(path, (chunk) => journal.write(chunk), heap));
     orThrow(name, journal.end());

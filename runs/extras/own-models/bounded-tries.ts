@@ -16,7 +16,7 @@ function processorMs(): number {
 }
 
 /** Whether one of `count` tries succeeds. A try must be deterministic. An endless try counts as failed, and after `MAX_ENDLESS_TRIES` the rest are skipped. */
-export function someTrySucceeds(count: number, succeeds: (index: number) => boolean): boolean {
+export function someSucceedsWithinTimeout(count: number, succeeds: (index: number) => boolean): boolean {
   let next = 0;
   let hasSucceeded = false;
   const runBatch = (): void => {

@@ -5,24 +5,24 @@
 
 import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ComparisonResult } from '../../../properties/results/result.ts';
-import { comparisonText, type Paint, withOptions } from '../../../reports/index.ts';
+import { comparisonText, flagsAsOptionsField, type TextColours } from '../../../reports/index.ts';
 import { withRemarkLines } from '../../../reports/text/comparison.ts';
 import { failureFilesIn } from '../../authors/comparison/failure-files.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
 import { filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { orThrow, usageError } from '../../input-error.ts';
-import { isOwnModel } from '../../inputs/drafts/draft-file.ts';
+import { isUserModelFile } from '../../inputs/drafts/draft-file.ts';
 import type { CompareOptions, Comparison } from '../../library/compare-options.ts';
-import { refuseIdle, refuseVectors } from '../../library/given.ts';
-import { finish, openRun } from '../../library/outcome.ts';
-import { underWarningRules, warningRulesFrom, withWarningRules } from '../../library/warning-rules.ts';
-import { underControl } from '../../library/work.ts';
+import { refuseOptionsWithoutEffect, refuseVectors } from '../../library/given.ts';
+import { finishRunAndReport, openRun } from '../../library/outcome.ts';
+import { headerWithWarningRules, resultWithWarningRules, warningRulesFrom } from '../../library/warning-rules.ts';
+import { runWithProgressAndAbort } from '../../library/work.ts';
 import { notice } from '../../notices.ts';
 import { saveFailures } from '../../store/results.ts';
 import { headerOf } from '../../store/run-header.ts';
 import { comparisonOfSystems } from './compared-systems.ts';
-import { genericSystemOf, ownFrom, systemDefinitionIn } from './own-system.ts';
-import { formOfSystem } from './system-form.ts';
+import { genericSystemOf, loadUserModel, systemDefinitionIn } from './own-system.ts';
+import { normalFormOfSystem } from './system-form.ts';
 
 /** The default of `--max-states`. It is high, since a system has only one search. */
 const MAX_STATES = 50_000_000;
@@ -34,7 +34,7 @@ export function ownComparison(
 ): Promise<Comparison> | undefined {
   const systems = comparedSystems(a, b, options);
   if (systems === undefined) return undefined;
-  refuseIdle(options, 'systems of your own', (option) => option === 'accept');
+  refuseOptionsWithoutEffect(options, 'systems of your own', (option) => option === 'accept');
   refuseVectors(options, 'systems of your own');
   return compareSystems(systems, mostStates, options);
 }
@@ -49,10 +49,10 @@ function comparedSystems(a: string, b: string, options: object): Pair<GenericSys
   if (first === undefined || second === undefined) {
     const other = first === undefined ? a : b;
     /** If the file cannot be read, this call throws the reason. */
-    if (isOwnModel(other)) ownFrom(other);
+    if (isUserModelFile(other)) loadUserModel(other);
     throw usageError(`${other} is no system of one's own: compare two systems, or two drafts`);
   }
-  refuseIdle(options, "systems of one's own", (option) => ['children', 'on', 'allow'].includes(option));
+  refuseOptionsWithoutEffect(options, "systems of one's own", (option) => ['children', 'on', 'allow'].includes(option));
   return [first, second];
 }
 
@@ -64,14 +64,14 @@ async function compareSystems(
   const mostStates = asked ?? MAX_STATES;
   const files = systems.toReversed().flatMap(({ name }) => filesOfOptions({ draft: name }));
   const drafts = systems.map(({ name, sent }) => ({ draft: name, written: sent.digest }));
-  const test = formOfSystem(systems[1]);
-  const header = withWarningRules(
+  const test = normalFormOfSystem(systems[1]);
+  const header = headerWithWarningRules(
     { ...headerOf('comparison', files, { drafts, mostStates }), test },
     warningRulesFrom(options),
   );
   const run = openRun(header, options);
   const limits = { symmetry: true, mostStates, mostBytes: 2 ** 32, refusesHiddenState: true };
-  const { value, seconds } = await underControl(
+  const { value, seconds } = await runWithProgressAndAbort(
     (control) => comparisonOfSystems(systems, limits, control),
     ({ states }) => `${states} states`,
     options,
@@ -81,12 +81,15 @@ async function compareSystems(
   const compared = value ?? nothingCompared(systems);
   const failures = failureFilesIn(compared);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
-  const result = underWarningRules({ ...compared, ...withOptions({ 'max-states': asked?.toString() }) }, header);
-  const text = (paint: Paint): string =>
+  const result = resultWithWarningRules(
+    { ...compared, ...flagsAsOptionsField({ 'max-states': asked?.toString() }) },
+    header,
+  );
+  const text = (paint: TextColours): string =>
     interrupted
       ? 'interrupted: two systems can be compared only once both have been seen'
       : withRemarkLines(comparisonText(result, paint), result, paint);
-  return { ...finish(run, { kind: 'comparison', result, interrupted }, text, options), failures };
+  return { ...finishRunAndReport(run, { kind: 'comparison', result, interrupted }, text, options), failures };
 }
 
 const nothingCompared = ([first, second]: Pair<GenericSystem>): ComparisonResult => ({

@@ -6,10 +6,10 @@
  */
 
 import { walkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';
-import { optionsOf, Space } from '../../../extras/own-models/engine/space.ts';
+import { Space, spaceOptionsOfSaved } from '../../../extras/own-models/engine/space.ts';
 import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import { type GenericVerificationOptions, verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
-import { possibleAt } from '../../../extras/own-models/engine/walk.ts';
+import { possibleStepsAt } from '../../../extras/own-models/engine/walk.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type {
   ComparedProperty,
@@ -19,22 +19,22 @@ import type {
   VerificationResult,
 } from '../../../properties/results/result.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { changeBetween } from '../../authors/comparison/difference.ts';
-import { withFile } from '../../authors/comparison/failure-files.ts';
+import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
+import { changeOfVerdict } from '../../authors/comparison/difference.ts';
+import { withFailureFile } from '../../authors/comparison/failure-files.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
-import { type Replayed, sideBySide } from '../../authors/comparison/side-by-side.ts';
-import type { WorkControl } from '../../authors/judge/plan.ts';
-import { verificationBy } from '../../authors/verification/one-engine.ts';
+import { counterexampleBesideOtherDraft, type RunInOtherDraft } from '../../authors/comparison/side-by-side.ts';
+import type { StopAndProgressCallbacks } from '../../authors/judge/plan.ts';
+import { verifyWithEnginePlan } from '../../authors/verification/one-engine.ts';
 
 /** Returns undefined after an interruption. */
 export async function comparisonOfSystems(
   systems: Pair<GenericSystem>,
   options: GenericVerificationOptions,
-  control: WorkControl,
+  control: StopAndProgressCallbacks,
 ): Promise<ComparisonResult | undefined> {
   const verified = (system: GenericSystem) =>
-    verificationBy(
+    verifyWithEnginePlan(
       system,
       { properties: system.properties, search: (each) => verifyingGeneric(each, options) },
       control,
@@ -47,7 +47,7 @@ export async function comparisonOfSystems(
   const properties = [...all.values()].map(({ id, kind }): ComparedProperty => {
     const verdicts = [verdictOf(id, a, b), verdictOf(id, b, a)] as const;
     // The length of a counterexample to liveness says nothing.
-    return { property: id, verdicts, change: changeBetween(verdicts, kind !== 'liveness') };
+    return { property: id, verdicts, change: changeOfVerdict(verdicts, kind !== 'liveness') };
   });
   const upTo = ({ bounded, depth }: VerificationResult): number | null => (bounded === null ? null : depth);
   const [before, after] = [boundsText(a), boundsText(b)];
@@ -92,7 +92,7 @@ function verdictOf(id: string, own: VerificationResult, other: VerificationResul
 export function counterexampleOnBoth(
   id: string,
   falls: 0 | 1,
-  { result, files }: Verified,
+  { result, files }: VerificationOutput,
   systems: Pair<GenericSystem>,
 ): readonly SeparatingSchedule[] {
   const failure = result.failures.find(({ property }) => property === id);
@@ -102,13 +102,18 @@ export function counterexampleOnBoth(
   const lastSeq = timeline.events.at(-1)?.seq ?? 0;
   const trace = replayedOn(systems[falls], saved).trace.slice(0, lastSeq + 1);
   const endless = timeline.goesOn === true ? failure.seen.slice(-1) : [];
-  const run = sideBySide({ property: id, timeline, trace, endless }, replayedOn(systems[falls === 0 ? 1 : 0], saved));
-  return [withFile({ property: id, rule, clauses, falls, setting: boundsText(result), ...run }, saved, failure.replay)];
+  const run = counterexampleBesideOtherDraft(
+    { property: id, timeline, trace, endless },
+    replayedOn(systems[falls === 0 ? 1 : 0], saved),
+  );
+  return [
+    withFailureFile({ property: id, rule, clauses, falls, setting: boundsText(result), ...run }, saved, failure.replay),
+  ];
 }
 
 /** What a system does with a schedule, up to the first step that it cannot take. */
-function replayedOn(system: GenericSystem, { schedule, setting, property }: SavedPath): Replayed {
-  const space = new Space(system.compiled, optionsOf(setting));
+function replayedOn(system: GenericSystem, { schedule, setting, property }: SavedPath): RunInOtherDraft {
+  const space = new Space(system.compiled, spaceOptionsOfSaved(setting));
   const { walk } = walkAgain(space, schedule);
   const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);
   /** The field `composite` has the name of the system, which is no difference in behaviour. */
@@ -116,7 +121,7 @@ function replayedOn(system: GenericSystem, { schedule, setting, property }: Save
   if (stuck >= 0) return { trace, ending: `does not take the step "${schedule[stuck]?.step}"` };
   const judged = system.properties.find(({ id }) => id === property);
   if (judged === undefined) return { trace, ending: `has no property ${property}` };
-  const onward = possibleAt(space, walk.state).find(({ step, changes }) => changes && !step.isFault);
+  const onward = possibleStepsAt(space, walk.state).find(({ step, changes }) => changes && !step.isFault);
   if (judged.kind === 'liveness' && onward !== undefined)
     return { trace, ending: `can go on with "${onward.step.name}"` };
   return { trace, ending: `does not violate ${property} here` };

@@ -13,32 +13,32 @@ import { verifyingGeneric } from '../../../extras/own-models/engine/verification
 import type { Draft } from '../../../model/composite/draft.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED } from '../../../properties/results/result.ts';
-import { counting } from '../../../sims/model-checker/slices.ts';
-import { sampling } from '../../../sims/run/campaign/sample.ts';
+import { withCountAsProgress } from '../../../sims/model-checker/slices.ts';
+import { makingSampleRuns } from '../../../sims/run/campaign/sample.ts';
 import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
 import { traceUntilViolation } from '../../../sims/run/run.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
-import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { allowedFaultNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { type ClaimSearch, TOO_MANY_STATES } from '../../authors/claims/search.ts';
-import { withFile } from '../../authors/comparison/failure-files.ts';
-import type { Setup } from '../../authors/comparison/generic-comparison.ts';
+import { withFailureFile } from '../../authors/comparison/failure-files.ts';
+import type { GenericSearchSetting } from '../../authors/comparison/generic-comparison.ts';
 import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
-import { sideBySide } from '../../authors/comparison/side-by-side.ts';
-import { interruptibly } from '../../authors/judge/plan.ts';
+import { counterexampleBesideOtherDraft } from '../../authors/comparison/side-by-side.ts';
+import { runUnlessStopped } from '../../authors/judge/plan.ts';
 import { counterexampleOnBoth } from './compared-systems.ts';
-import { NEEDS_CLOCK } from './generic-survey.ts';
+import { PROPERTY_NEEDING_CLOCK } from './generic-survey.ts';
 
 const RUNS = 1_000;
 
 export function genericSearch(
   drafts: Pair<Draft>,
-  { name, search }: Setup,
+  { name, search }: GenericSearchSetting,
   options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'allowed'>,
 ): ClaimSearch {
   const liveness = search.mode === 'ends';
   /** The check for hidden state repeats the steps, which is slow. So only a search with many faults gets it, since that reaches the most guards. */
-  const hasAllFaults = options.allowed !== undefined || allowedNames(search.bounds).length > 2;
+  const hasAllFaults = options.allowed !== undefined || allowedFaultNames(search.bounds).length > 2;
   const limits = {
     refusesHiddenState: hasAllFaults && !liveness,
     mostStates: options.mostStates,
@@ -50,7 +50,7 @@ export function genericSearch(
   };
   const run: ClaimSearch['run'] = async (side, ids) => {
     const systemOf = (draft: Draft) => systemOfSearch(withoutOwnProperties(draft), search, ids.map(property));
-    const verified = await interruptibly(verifyingGeneric(systemOf(drafts[side]), limits), options);
+    const verified = await runUnlessStopped(verifyingGeneric(systemOf(drafts[side]), limits), options);
     const { failures, properties, bounded } = verified.result;
     const violations = failures.flatMap(({ property: id, steps }) =>
       counterexampleOnBoth(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map(
@@ -80,7 +80,7 @@ export function genericSearch(
 /** Seeded runs mix the faults that the searches take one at a time. They judge the built-in properties that need no clock. */
 export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): ClaimSearch => ({
   name: 'seeded runs',
-  checks: (id) => id !== NEEDS_CLOCK && PROPERTIES.some((each) => each.id === id),
+  checks: (id) => id !== PROPERTY_NEEDING_CLOCK && PROPERTIES.some((each) => each.id === id),
   async run(side, ids) {
     const draft = drafts[side];
     const system = new GenericCompositeSystem(draft);
@@ -88,8 +88,8 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
     const act = actUnder(plainAct(options.children), options.allowed);
     const plan = { act, scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS.slice(1)), seed: '1' };
     const others = properties.map(({ id }) => id).filter((id) => !ids.includes(id));
-    const { violated } = await interruptibly(
-      counting('seeded runs', sampling(system, [{ plan, runs: RUNS }], others)),
+    const { violated } = await runUnlessStopped(
+      withCountAsProgress('seeded runs', makingSampleRuns(system, [{ plan, runs: RUNS }], others)),
       options,
     );
     const violations = [...violated].map(([id, { run, violation, length }]) => {
@@ -100,11 +100,11 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
         trace: traceUntilViolation(run, violation),
       };
       /** The choices of a run fit only the parties of its own draft. */
-      const shown = sideBySide(violating, { trace: [], ending: 'was not given this run' });
+      const shown = counterexampleBesideOtherDraft(violating, { trace: [], ending: 'was not given this run' });
       const setting = `seeded runs, ${run.scenario.name}`;
       const schedule = { property: id, rule, clauses, falls: side, setting, ...shown };
       const { failure, summary } = replayableFailure(system, { run, violation, length });
-      return { steps: length.steps, run: withFile(schedule, failure, summary.replay) };
+      return { steps: length.steps, run: withFailureFile(schedule, failure, summary.replay) };
     });
     return { violations, exercised: [] };
   },

@@ -12,13 +12,13 @@ import {
   systemOfSearch,
 } from '../../../extras/own-models/drafts-with-roles/searches.ts';
 import { GenericCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
-import { isSought, verdictIn } from '../../../extras/own-models/drafts-with-roles/verification.ts';
+import { isSometimesProperty, verdictIn } from '../../../extras/own-models/drafts-with-roles/verification.ts';
 import { verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED, type ComparedSide, otherSide } from '../../../properties/results/result.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
+import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
 import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { sizesBeyondCounts } from '../../../sims/systems/composite/proved/searches.ts';
@@ -26,16 +26,20 @@ import { isLeftOut } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { type ComparedViolation, TOO_MANY_STATES } from '../../authors/claims/search.ts';
 import { hasOneComposite, safetySettings } from '../../authors/comparison/composite-settings.ts';
-import type { GenericSurvey, Setup } from '../../authors/comparison/generic-comparison.ts';
+import type { GenericSearchSetting, GenericSurvey } from '../../authors/comparison/generic-comparison.ts';
 import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
-import { interruptibly } from '../../authors/judge/plan.ts';
+import { runUnlessStopped } from '../../authors/judge/plan.ts';
 import { counterexampleOnBoth } from './compared-systems.ts';
 
 /** A search that has found a violation ends at this many states, since a wrong draft may have endlessly many. */
 const MAX_STATES_AFTER_VIOLATION = 50_000;
 
 /** Lists the searches. Those for safety have the same faults and numbers of children as for a draft without roles, so adding a role weakens no check. */
-export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[] {
+export function genericSearchSettingsOf(
+  drafts: Pair<Draft>,
+  options: ComparisonOptions,
+  onlyOwn: boolean,
+): readonly GenericSearchSetting[] {
   const { children, allowed } = options;
   const about = { act: plainAct(children), mode: 'search', onlyOwn, ownFaults: false } as const;
   const settings = safetySettings(drafts, options).filter(hasOneComposite);
@@ -59,7 +63,7 @@ export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOw
 }
 
 /** A draft's own properties have no proof. So they are also searched with one child more than each fold (a condition on the children's votes) counts. */
-function setupsBeyondCounts(drafts: Pair<Draft>): readonly Setup[] {
+function setupsBeyondCounts(drafts: Pair<Draft>): readonly GenericSearchSetting[] {
   if (drafts.every(({ open }) => Object.keys(open?.properties ?? {}).length === 0)) return [];
   return [...new Set(drafts.flatMap(sizesBeyondCounts))].map((children) => ({
     name: `${children} children, which is one more than a fold counts`,
@@ -77,20 +81,22 @@ export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, o
     return property && systems[side]?.isRequired(property);
   };
   return {
-    checks: (id) => id !== NEEDS_CLOCK && (propertyIn(BASELINE, id) ?? propertyIn(CHANGED, id)) !== undefined,
+    checks: (id) =>
+      id !== PROPERTY_NEEDING_CLOCK && (propertyIn(BASELINE, id) ?? propertyIn(CHANGED, id)) !== undefined,
     // A property that a draft has dropped counts as claimed if the other draft claims it.
-    isClaimed: (side, id) => id !== NEEDS_CLOCK && (isRequired(side, id) ?? isRequired(otherSide(side), id)) === true,
+    isClaimed: (side, id) =>
+      id !== PROPERTY_NEEDING_CLOCK && (isRequired(side, id) ?? isRequired(otherSide(side), id)) === true,
     whyUnjudged(side, id) {
       const property = propertyIn(side, id);
       if (property === undefined) return 'it has no such property';
-      if (id === NEEDS_CLOCK) return NO_CLOCK;
+      if (id === PROPERTY_NEEDING_CLOCK) return NO_CLOCK;
       const isBuiltIn = PROPERTIES.includes(property);
       if (isBuiltIn && isLeftOut(property, drafts[side])) return 'it is not claimed';
       return whyNotJudged('generic', drafts[side], property.id);
     },
     async run(side, ids, ended) {
       const properties = ids.flatMap((id) => propertyIn(side, id) ?? []);
-      const setups = [...setupsOf(drafts, options, onlyOwn), ...setupsBeyondCounts(drafts)]
+      const setups = [...genericSearchSettingsOf(drafts, options, onlyOwn), ...setupsBeyondCounts(drafts)]
         .map((setup) => (onlyOwn ? { ...setup, name: `own properties: ${setup.name}` } : setup))
         .filter((setup) => !ended.includes(setup.name) && properties.some((each) => isCheckedIn(setup, each)));
       const searched: Searched[] = [];
@@ -121,26 +127,30 @@ export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, o
 }
 
 /** The id of the one built-in property that needs a clock, which the generic engine lacks. */
-export const NEEDS_CLOCK = 'TB';
+export const PROPERTY_NEEDING_CLOCK = 'TB';
 
 interface Searched {
-  readonly setup: Setup;
-  readonly verified: Verified;
+  readonly setup: GenericSearchSetting;
+  readonly verified: VerificationOutput;
 }
 
-const isCheckedIn = ({ search }: Setup, { kind }: Property): boolean =>
+const isCheckedIn = ({ search }: GenericSearchSetting, { kind }: Property): boolean =>
   (search.mode === 'search') === (kind === 'safety');
 
 function searchOf(
   draft: Draft,
-  { search }: Setup,
+  { search }: GenericSearchSetting,
   ids: readonly string[],
   options: ComparisonOptions,
-): Promise<Verified> {
+): Promise<VerificationOutput> {
   const monitors = monitorsOf(draft, search).filter(({ id }) => ids.includes(id));
-  const limits = { mostStates: options.mostStates, mostBytes: Number.POSITIVE_INFINITY, ample: MAX_STATES_AFTER_VIOLATION };
+  const limits = {
+    mostStates: options.mostStates,
+    mostBytes: Number.POSITIVE_INFINITY,
+    ample: MAX_STATES_AFTER_VIOLATION,
+  };
   const settings = { ...limits, symmetry: true, liveness: search.mode === 'ends' };
-  return interruptibly(verifyingGeneric(systemOfSearch(draft, search, monitors), settings), options);
+  return runUnlessStopped(verifyingGeneric(systemOfSearch(draft, search, monitors), settings), options);
 }
 
 /** What the searches say of a property together. Of several violations, it is the shortest one. */
@@ -155,7 +165,7 @@ function findingOn(property: Property, searched: readonly Searched[], draft: Dra
         .map((judged) => ({ ...judged, ...each, steps }));
     })
     .toSorted((a, b) => (a.steps ?? 0) - (b.steps ?? 0));
-  return verdictIn(findings, isSought(draft, property));
+  return verdictIn(findings, isSometimesProperty(draft, property));
 }
 
 type PropertyFinding = NonNullable<ReturnType<typeof findingOn>>;

@@ -17,13 +17,13 @@ import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
 import { compositeFrom } from '../../inputs/composite-file.ts';
-import { isOwnModel } from '../../inputs/drafts/draft-file.ts';
-import { FILE_DETAILS } from '../../inputs/drafts/file-details.ts';
+import { isUserModelFile } from '../../inputs/drafts/draft-file.ts';
+import { FILE_DETAILS_BY_DRAFT } from '../../inputs/drafts/file-details.ts';
 import type { GenericEngine, ModelKind } from '../../kinds/kind.ts';
 import { notice } from '../../notices.ts';
-import { someTrySucceeds } from './bounded-tries.ts';
-import { ownSystemFrom } from './own-system.ts';
-import { formOfSystem } from './system-form.ts';
+import { someSucceedsWithinTimeout } from './bounded-tries.ts';
+import { loadUserSystem } from './own-system.ts';
+import { normalFormOfSystem } from './system-form.ts';
 
 const MIN_RUNS_FOR_VACUITY = 1_000;
 
@@ -42,7 +42,7 @@ function blindSpotsOfRuns(system: System, runs: number, hasFailures: boolean): r
   if (certain !== undefined) throw new SystemRefused(certain);
   /** A few runs reach too few states, and a campaign whose blocks all come from records has reached none here. */
   const isTooShort = runs < MIN_RUNS_FOR_VACUITY || tables.rows.length <= tables.parties.length;
-  const vacuous = isTooShort ? [] : [...vacuityWarnings(tables, someTrySucceeds)];
+  const vacuous = isTooShort ? [] : [...vacuityWarnings(tables, someSucceedsWithinTimeout)];
   return [
     ...ofModel,
     ...(blindSpot === undefined ? [] : [remark('vacuous-property', `in these runs ${blindSpot}`)]),
@@ -53,21 +53,21 @@ function blindSpotsOfRuns(system: System, runs: number, hasFailures: boolean): r
 }
 
 export const OWN_KIND: ModelKind = {
-  called: "a system or protocol of one's own",
+  nameInMessages: "a system or protocol of one's own",
   recordedAs: ['protocol', 'system'],
-  accepts: isOwnModel,
-  idleInSimulation: ['despiteLint', 'draft'],
+  accepts: isUserModelFile,
+  optionsRefusedBySim: ['despiteLint', 'draft'],
   simulation(file, { faults, inline }) {
-    const own = ownSystemFrom(file, inline?.document);
+    const own = loadUserSystem(file, inline?.document);
     const system = own as unknown as System;
     const scenarios = orThrow('', genericScenariosNamed(faults), EXIT.usage);
     if (!(own instanceof ProtocolSystem)) return { kind: 'system', system, act: {}, scenarios };
     return { kind: 'protocol', system, act: { participants: own.sent.protocol.participants }, scenarios };
   },
-  afterCampaign: blindSpotsOfRuns,
-  fileOf: (system) => (system instanceof ProtocolSystem ? FILE_DETAILS.get(system.sent.protocol) : undefined),
-  recordedSystem: ({ draft, definition, foundIn }) => ownSystemFrom(draft, definition, foundIn) as unknown as System,
-  formOf: formOfSystem,
+  blindSpotsAfterCampaign: blindSpotsOfRuns,
+  fileOf: (system) => (system instanceof ProtocolSystem ? FILE_DETAILS_BY_DRAFT.get(system.sent.protocol) : undefined),
+  recordedSystem: ({ draft, definition, foundIn }) => loadUserSystem(draft, definition, foundIn) as unknown as System,
+  formOf: normalFormOfSystem,
   builtInProperties: [NO_DEADLOCK],
   searches: async () => (await import('./searches.ts')).OWN_SEARCHES,
 };

@@ -5,13 +5,13 @@
 
 import { basename } from 'node:path';
 import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
-import { EACH_PIECE, type Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
+import { EACH_PIECE, type ProtocolMutant } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { systemPieces } from '../../../extras/own-models/system/pieces.ts';
 import { readSystem, systemModel } from '../../../extras/own-models/system/system-model.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
-import { OMIT } from '../../../model/machine/omissions.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { OMIT_PREFIX } from '../../../model/machine/omissions.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import type { Model } from '../../../model/system/model.ts';
@@ -19,10 +19,10 @@ import { settingsOf } from '../../../model/system/parameters.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { orThrow, usageError } from '../../input-error.ts';
 import { fileOfDraft, isDraftFile } from '../../inputs/drafts/draft-file.ts';
-import { type Loaded, loadedValue } from '../../inputs/drafts/in-process.ts';
-import { definitionWith, isSetting } from '../../inputs/settings.ts';
-import { refuseUnfitXState } from '../../inputs/xstate-version.ts';
-import { codeFromFile, protocolFromValue } from './own-file.ts';
+import { definitionWithDigest, type LoadedDefinition } from '../../inputs/drafts/in-process.ts';
+import { definitionWithParameters, isParameterSuffix } from '../../inputs/settings.ts';
+import { refuseUnsupportedXStateVersion } from '../../inputs/xstate-version.ts';
+import { loadUserModelFile, protocolFromValue } from './own-file.ts';
 
 /** A system's definition, as read from its file. */
 export interface OwnDefinition {
@@ -35,42 +35,46 @@ export interface OwnDefinition {
 export type OwnModel = ProtocolSystem | (OwnDefinition & { readonly more: readonly string[] });
 
 /** `value` is the definition, if the caller has made it in this process. `foundIn` is the system's name in a saved failure, whose parameters are taken over. */
-export function ownFrom(name: string, value?: object, foundIn?: string): OwnModel {
-  refuseUnfitXState();
+export function loadUserModel(name: string, value?: object, foundIn?: string): OwnModel {
+  refuseUnsupportedXStateVersion();
   if (value !== undefined && !isSystem(value)) return new ProtocolSystem(orThrow(name, protocolFromValue(name, value)));
   const [file = '', ...more] = name.split('+');
-  const code = value === undefined ? orThrow(name, codeFromFile(name)) : { file, more, ...loadedValue(value) };
+  const code =
+    value === undefined ? orThrow(name, loadUserModelFile(name)) : { file, more, ...definitionWithDigest(value) };
   return 'protocol' in code ? new ProtocolSystem(code) : systemIn(code, foundIn);
 }
 
 function systemIn(
-  code: Loaded & { readonly file: string; readonly more: readonly string[] },
+  code: LoadedDefinition & { readonly file: string; readonly more: readonly string[] },
   foundIn?: string,
 ): Exclude<OwnModel, ProtocolSystem> {
-  const built = orThrow(code.file, definitionWith(code.definition, code.more.filter(isSetting), foundIn));
+  const built = orThrow(
+    code.file,
+    definitionWithParameters(code.definition, code.more.filter(isParameterSuffix), foundIn),
+  );
   const file = [code.file, ...settingsOf(built)].join('+');
-  const omissions = code.more.filter((each) => !isSetting(each));
+  const omissions = code.more.filter((each) => !isParameterSuffix(each));
   return { file, digest: code.digest, definition: orThrow(file, readSystem(built)), more: omissions };
 }
 
-export function ownSystemFrom(name: string, value?: object, foundIn?: string): ProtocolSystem | GenericSystem {
-  const own = ownFrom(name, value, foundIn);
+export function loadUserSystem(name: string, value?: object, foundIn?: string): ProtocolSystem | GenericSystem {
+  const own = loadUserModel(name, value, foundIn);
   return own instanceof ProtocolSystem ? own : orThrow(name, genericSystemOf(own, own.more));
 }
 
 /** Returns a user's protocol (`whole`), and one mutant for each handler, branch or output that can be left out (`incomplete`). */
-export function piecesFrom(file: string): {
+export function protocolWithOmissionsFrom(file: string): {
   readonly whole: ProtocolSystem;
-  readonly incomplete: readonly Incomplete[];
+  readonly incomplete: readonly ProtocolMutant[];
 } {
-  const code = orThrow(file, codeFromFile(`${file}+${OMIT}${EACH_PIECE}`));
+  const code = orThrow(file, loadUserModelFile(`${file}+${OMIT_PREFIX}${EACH_PIECE}`));
   if (!('protocol' in code)) throw usageError(`${file} is a system, not a protocol`);
   const { protocol, incomplete = [] } = code;
   return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
 }
 
 export function genericSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<GenericSystem> {
-  const made = mutantOf(own, more);
+  const made = buildModelWithOmissions(own, more);
   return made.ok ? parsed(new GenericSystem({ ...made.value, digest: own.digest })) : made;
 }
 
@@ -81,7 +85,10 @@ export interface BuiltModel {
 }
 
 /** Builds the model without the pieces that `more` names, each as `omit=PIECE`. */
-export function mutantOf({ file, definition }: OwnDefinition, more: readonly string[]): Parsed<BuiltModel> {
+export function buildModelWithOmissions(
+  { file, definition }: OwnDefinition,
+  more: readonly string[],
+): Parsed<BuiltModel> {
   const name = basename(file).replace(/\.[cm]?[jt]s([@+].*)?$/, '');
   /** Names are checked only in the complete system. The last argument of the later calls turns that check off. */
   let model = systemModel(definition, name);
@@ -89,12 +96,12 @@ export function mutantOf({ file, definition }: OwnDefinition, more: readonly str
   for (const each of more) {
     if (!model.ok) break;
     const pieces = systemPieces(rest, model.value);
-    const piece = each.slice(OMIT.length);
+    const piece = each.slice(OMIT_PREFIX.length);
     const without = pieces.get(piece);
     if (without === undefined)
       return refused(
         `+${each}`,
-        `no piece has that name: ${nearestText(piece, pieces.keys())}`,
+        `no piece has that name: ${nearestNameAdvice(piece, pieces.keys())}`,
         `finality mutate ${file} names them all`,
       );
     rest = without();
@@ -111,7 +118,7 @@ export function systemDefinitionIn(name: string): Exclude<OwnModel, ProtocolSyst
     const bytes = readBytes(path, LIMITS.draftBytes);
     return bytes.ok && /\bextends: *['"]/.test(Buffer.from(bytes.value).toString());
   });
-  const code = isDraft ? undefined : codeFromFile(name);
+  const code = isDraft ? undefined : loadUserModelFile(name);
   if (code?.ok !== true || 'protocol' in code.value) return undefined;
   return systemIn(code.value);
 }

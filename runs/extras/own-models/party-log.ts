@@ -3,27 +3,27 @@
  * model's properties. The result has the form of a test of a party.
  */
 
-import { MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
+import { MAX_WIRE_LINE_BYTES } from '../../../conformance/io/lines.ts';
 import { MAX_NESTING } from '../../../conformance/io/values.ts';
 import { LogCheck } from '../../../extras/own-models/party/log-check.ts';
 import { JsonLines } from '../../../model/files/json-lines.ts';
 import { parsed } from '../../../model/input.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
-import { formOfDefinition } from '../../fingerprints/system-form.ts';
+import { normalFormOfDefinition } from '../../fingerprints/system-form.ts';
 import { badInput, orThrow, usageError } from '../../input-error.ts';
 import { withoutSecrets } from '../../inputs/recorded.ts';
 import { streamInto } from '../../inputs/stream.ts';
 import { isPath, pathOf } from '../../library/given.ts';
-import { beginWithOptions } from '../../library/option-names.ts';
+import { removeOldOutputsAndCheckOptions } from '../../library/option-names.ts';
 import { type Outcome, openRun } from '../../library/outcome.ts';
 import { finishTest } from '../../library/test-run.ts';
-import { type WarningOptions, warningRulesFrom, withWarningRules } from '../../library/warning-rules.ts';
+import { headerWithWarningRules, type WarningOptions, warningRulesFrom } from '../../library/warning-rules.ts';
 import { PARTY } from '../../roles.ts';
-import { concealing, LoggedValues } from '../../secrets.ts';
+import { createSecretHider, LoggedValues } from '../../secrets.ts';
 import { refuseOverwriting } from '../../store/results.ts';
 import { headerOf } from '../../store/run-header.ts';
 import { type CheckOptions, sourceOf, type TraceInput } from '../incidents/check.ts';
-import { type SystemOptions, systemGiven, testedRoleOf } from './tested-role.ts';
+import { loadSystemOfOptions, type SystemOptions, testedRoleOf } from './tested-role.ts';
 
 type OfTraces = 'draft' | 'trust' | 'require' | 'rogueCoordinator';
 
@@ -46,18 +46,18 @@ export async function checkPartyLog(
   log: TraceInput | { readonly logs: readonly TraceInput[] },
   options: PartyLogOptions,
 ): Promise<Outcome<ConformanceResult>> {
-  beginWithOptions('checkPartyLog', options);
+  removeOldOutputsAndCheckOptions('checkPartyLog', options);
   const all = typeof log === 'object' && 'logs' in log ? log.logs : [log];
   const paths = all.flatMap((each) => (isPath(each) ? pathOf(each) : []));
   if (all.length === 0 || new Set(all).size < all.length) throw usageError('give at least one log, and each only once');
   for (const path of [undefined, ...paths]) refuseOverwriting(path, options);
   const warningRules = warningRulesFrom(options);
-  const system = systemGiven(options);
+  const system = loadSystemOfOptions(options);
   const nameOf = (index: number): string => (all.length === 1 ? (options.name ?? 'the log') : `log ${index + 1}`);
   const logs = all.map((each, index) => ({ log: each, name: isPath(each) ? pathOf(each) : nameOf(index) }));
   const complete = options.complete === true;
   const values = new LoggedValues();
-  const conceal = concealing([], process.env, [], [], values);
+  const conceal = createSecretHider([], process.env, [], [], values);
   const result = await withoutSecrets(conceal, () => resultOfLogs(logs, system, complete, values));
   const asked = complete && { effort: { with: ['--complete'] } };
   const plan = {
@@ -75,8 +75,8 @@ export async function checkPartyLog(
     null,
     paths.length < all.length ? 'unknown' : 'files',
   );
-  const test = formOfDefinition(system.definition, system.name);
-  const run = openRun(withWarningRules({ ...header, test }, warningRules), options);
+  const test = normalFormOfDefinition(system.definition, system.name);
+  const run = openRun(headerWithWarningRules({ ...header, test }, warningRules), options);
   return finishTest(run, { result, schedules: [] }, options);
 }
 
@@ -89,7 +89,7 @@ function nameOfAll(logs: readonly NamedLog[]): string {
 
 async function resultOfLogs(
   logs: readonly NamedLog[],
-  system: ReturnType<typeof systemGiven>,
+  system: ReturnType<typeof loadSystemOfOptions>,
   isComplete: boolean,
   values: LoggedValues,
 ): Promise<ConformanceResult> {
@@ -105,7 +105,7 @@ async function resultOfLogs(
 
 async function readInto(check: LogCheck, { log, name }: NamedLog, values: LoggedValues): Promise<void> {
   /** A log has what a program may say on the wire, which is more than a document may have. */
-  const lines = new JsonLines(MAXIMUM_LINE, { nesting: MAX_NESTING, characters: 'any' });
+  const lines = new JsonLines(MAX_WIRE_LINE_BYTES, { nesting: MAX_NESTING, characters: 'any' });
   const read = (line: Parameters<LogCheck['read']>[0]): void => {
     values.add(line);
     check.read(line);
@@ -116,10 +116,10 @@ async function readInto(check: LogCheck, { log, name }: NamedLog, values: Logged
   };
   orThrow(name, await streamInto(sourceOf(log), write));
   for (const line of lines.end()) read(line);
-  // `gap` is the first reason why some lines were not compared with the model.
-  if (check.records === 0 && check.gap !== undefined)
+  // `whyLinesWereSkipped` is the first reason why some lines were not compared with the model.
+  if (check.records === 0 && check.whyLinesWereSkipped !== undefined)
     throw badInput(
-      `${name} is no log of a party: ${check.gap}`,
+      `${name} is no log of a party: ${check.whyLinesWereSkipped}`,
       'see "Logs" in docs/extras/own-models/party-contract.md',
     );
 }

@@ -6,32 +6,32 @@
 import { dirname, resolve } from 'node:path';
 import type { PartyTest } from '../../../extras/own-models/party/stimulus.ts';
 import type { TestedRole } from '../../../extras/own-models/party/tested-role.ts';
-import { bySchema } from '../../../model/files/document.ts';
+import { readerFromSchema } from '../../../model/files/document.ts';
 import type { Effort } from '../../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
-import { type RunHeader, withOptions } from '../../../reports/index.ts';
-import { FAILURES, logPath } from '../../files.ts';
+import { flagsAsOptionsField, type RunHeader } from '../../../reports/index.ts';
+import { FAILURES_FOLDER, logPath } from '../../files.ts';
 import { digestedFiles, digestOfAll, filesOfOptions } from '../../fingerprints/asked-files.ts';
-import { formOfDefinition } from '../../fingerprints/system-form.ts';
+import { normalFormOfDefinition } from '../../fingerprints/system-form.ts';
 import { filesOfTarget } from '../../fingerprints/target-files.ts';
 import { badInput } from '../../input-error.ts';
-import { fileFrom } from '../../inputs/document-file.ts';
+import { readDocumentOrThrow } from '../../inputs/document-file.ts';
 import { type Count, integerFrom } from '../../inputs/documents.ts';
 import { type CaseLog, logText } from '../../library/conformance.ts';
 import type { ConformanceOptions } from '../../library/conformance-plan.ts';
-import { refuseIdle } from '../../library/given.ts';
-import { beginWithOptions } from '../../library/option-names.ts';
+import { refuseOptionsWithoutEffect } from '../../library/given.ts';
+import { removeOldOutputsAndCheckOptions } from '../../library/option-names.ts';
 import type { Outcome, RunOptions } from '../../library/outcome.ts';
 import { effortOfOptions } from '../../library/suite-options.ts';
-import { type Naming, namingOf, type TargetInput, withTarget } from '../../library/target.ts';
-import { finishTest, limitsOf, openTest, untilEnded } from '../../library/test-run.ts';
+import { type TargetInput, type TargetNames, targetNamesOf, withTarget } from '../../library/target.ts';
+import { finishTest, openRecordOfTest, parseTestLimits, runUntilSignalOrTimeout } from '../../library/test-run.ts';
 import type { WarningOptions } from '../../library/warning-rules.ts';
 import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../roles.ts';
 import type { OpenRun } from '../../store/open-run.ts';
-import { refuseOverwriting, writeOrNotice } from '../../store/results.ts';
+import { refuseOverwriting, writeOrPrintProblem } from '../../store/results.ts';
 import { headerOfTest } from '../../store/run-header.ts';
 import { VERSION } from '../../version.ts';
-import { type GivenSystem, type SystemOptions, systemGiven, testedRoleOf } from './tested-role.ts';
+import { type GivenSystem, loadSystemOfOptions, type SystemOptions, testedRoleOf } from './tested-role.ts';
 
 type Shared = 'jobs' | 'timeout' | 'callTimeout' | 'sources' | 'powerLoss';
 
@@ -58,33 +58,33 @@ export type PartyTarget = string | CreateParty | PartyObject;
 export const DEFAULT_RUNS = 20;
 
 export async function testParty(input: PartyTarget, given: PartyOptions): Promise<PartyTested> {
-  beginWithOptions('testParty', given);
+  removeOldOutputsAndCheckOptions('testParty', given);
   refuseOverwriting(undefined, given);
   const saved = given.schedule === undefined ? undefined : savedFailureIn(given.schedule);
-  if (saved !== undefined) refuseIdle(given, 'a saved failure', (name) => name === 'runs');
+  if (saved !== undefined) refuseOptionsWithoutEffect(given, 'a saved failure', (name) => name === 'runs');
   /**
    * A model is code, and a failure file may come from anywhere. So the model that the file names is run only if the file lies in this project's `.finality`.
    */
-  const isOwn = resolve(dirname(given.schedule ?? '')) === resolve(FAILURES);
+  const isOwn = resolve(dirname(given.schedule ?? '')) === resolve(FAILURES_FOLDER);
   const options = { ...(saved && { as: saved.as, ...(isOwn && { system: saved.system }) }), ...given };
   /** A failure that was found under power cuts may not show without them. */
   const powerLoss = options.powerLoss === true || saved?.options === '--power-loss';
-  const { seconds, responseTimeoutMs, jobs } = limitsOf(options);
+  const { seconds, responseTimeoutMs, jobs } = parseTestLimits(options);
   const runs = integerFrom('--runs', options.runs ?? DEFAULT_RUNS, 0, 1_000_000);
-  const system = systemGiven(options, saved?.system);
+  const system = loadSystemOfOptions(options, saved?.system);
   const tested = testedRoleOf(system, options.as);
   const test = saved && replayable(tested, PARTY.testIn(saved), given.schedule);
   const role = PARTY.roleOf(tested);
-  const naming = namingOf(role, input as TargetInput, {});
+  const naming = targetNamesOf(role, input as TargetInput, {});
   let opened: OpenRun | undefined;
   const open = (): OpenRun => {
-    opened ??= openTest(headerFor(naming, system, tested, runs, { ...options, powerLoss }), options, '');
+    opened ??= openRecordOfTest(headerFor(naming, system, tested, runs, { ...options, powerLoss }), options, '');
     return opened;
   };
   return withTarget(role, input as TargetInput, { beforeLoading: open }, async (target, scratch, conceal) => {
     const run = open();
     const origin = { target: naming.shown, system: system.name, as: tested.name };
-    const found = await untilEnded(options, seconds, ({ signal }) => {
+    const found = await runUntilSignalOrTimeout(options, seconds, ({ signal }) => {
       const party = new PARTY.Run(tested, {
         target,
         version: VERSION,
@@ -102,15 +102,15 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
     });
     const { schedules } = found;
     const logs = conceal(found.logs);
-    if (run.isStored) for (const each of logs) writeOrNotice(logPath(each.id), logText(each));
-    const again = withOptions({ 'power-loss': powerLoss, 'call-timeout': options.callTimeout?.toString() });
+    if (run.isStored) for (const each of logs) writeOrPrintProblem(logPath(each.id), logText(each));
+    const again = flagsAsOptionsField({ 'power-loss': powerLoss, 'call-timeout': options.callTimeout?.toString() });
     const result = { ...conceal(found.result), target: naming.shown, ...again };
     return { ...finishTest(run, { result, schedules }, options), logs, schedules };
   }).finally(() => opened?.close());
 }
 
 const savedFailureIn = (path: string) =>
-  fileFrom(path, { name: 'saved failure of a party', read: bySchema(PARTY.failureSchema) });
+  readDocumentOrThrow(path, { name: 'saved failure of a party', read: readerFromSchema(PARTY.failureSchema) });
 
 function replayable(tested: TestedRole, test: PartyTest, path = ''): PartyTest {
   // `seats` are the parties that have the tested role in the model.
@@ -120,7 +120,7 @@ function replayable(tested: TestedRole, test: PartyTest, path = ''): PartyTest {
 
 /** The model's files are among those of the record, so a change of the model makes the record stale. */
 function headerFor(
-  { name, shown, isInProcess }: Naming,
+  { name, shown, isInProcess }: TargetNames,
   system: GivenSystem,
   tested: TestedRole,
   runs: number,
@@ -152,6 +152,6 @@ function headerFor(
   const ofSchedule = filesOfOptions(schedule === undefined ? {} : { schedule });
   return {
     ...headerOfTest({ files: [...files, ...ofSchedule], program }, plan, null, isInProcess ? 'in process' : 'unknown'),
-    test: formOfDefinition(system.definition, system.name),
+    test: normalFormOfDefinition(system.definition, system.name),
   };
 }

@@ -1,6 +1,6 @@
 /**
  * Mutation testing for a user's protocol or system (`finality mutate FILE`). Each mutant lacks one *piece*: a handler, a branch or an output. The mutant is
- * model-checked, and is killed if a property fails or can no longer come up. `whole` is the complete model. `Slices` is a generator that yields its progress.
+ * model-checked, and is killed if a property fails or can no longer come up. `whole` is the complete model. `InterruptibleWork` is a generator that yields its progress.
  * In a row, `falls` lists the properties that the mutant violates, and `bounded` says why a search is incomplete. A search that has found a violation ends at
  * `ample` states.
  */
@@ -8,59 +8,63 @@
 import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import { type GenericVerificationOptions, verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import { PARTS } from '../../../extras/own-models/protocol/model/parts.ts';
-import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
+import type { ProtocolMutant } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import {
   type ProtocolVerificationOptions,
   verifyingProtocol,
 } from '../../../extras/own-models/protocol/verification.ts';
-import type { ClosedMachine } from '../../../model/machine/closed-machine.ts';
+import type { CompleteTable } from '../../../model/machine/complete-table.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import { dataText } from '../../../model/system/data.ts';
 import { GrowsWithoutEnd } from '../../../model/system/model.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
 import type { VerificationResult } from '../../../properties/results/result.ts';
-import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { matrixOf, type RowOutcome, rowOf } from '../../authors/mutations/matrix-rows.ts';
+import { type InterruptibleWork, withReportsConverted } from '../../../sims/model-checker/slices.ts';
+import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
+import { matrixOf, matrixRowWithDefaults, type RowOutcome } from '../../authors/mutations/matrix-rows.ts';
 
 /**
  * The result of searching the complete model or a mutant. `reactionsText` describes all reactions of the parties, since equal counts alone do not show equal
  * behaviour.
  */
-interface Searched extends Verified {
+interface Searched extends VerificationOutput {
   readonly reactionsText?: string;
 }
 
 /** `search` gets the result of the complete model. It returns the row's outcome directly if there is nothing to search. */
 interface Mutant {
   readonly piece: string;
-  readonly search: (before: VerificationResult) => Slices<Searched | RowOutcome>;
+  readonly search: (before: VerificationResult) => InterruptibleWork<Searched | RowOutcome>;
 }
 
 export interface Mutants {
-  readonly whole: Slices<Searched>;
+  readonly whole: InterruptibleWork<Searched>;
   readonly mutants: readonly Mutant[];
 }
 
-export interface JudgedPieces {
+export interface JudgedOmissions {
   readonly result: MutationMatrixResult;
   /** The properties that the complete model already violates. They cannot kill a mutant. */
   readonly violated: readonly string[];
 }
 
 /** Yields the number of pieces that are judged so far. If the caller sends `true` back, it returns the rows that it has. */
-export function* judgingPieces({ whole, mutants }: Mutants): Slices<JudgedPieces, number> {
+export function* judgingOmissions({ whole, mutants }: Mutants): InterruptibleWork<JudgedOmissions, number> {
   const rows: MatrixRow[] = [];
-  const counted = <Result>(slices: Slices<Result>) => reporting(slices, () => rows.length);
+  const counted = <Result>(slices: InterruptibleWork<Result>) => withReportsConverted(slices, () => rows.length);
   const before = yield* counted(whole);
   for (const { piece, search } of before.interrupted ? [] : mutants) {
     if ((yield rows.length) === true) break;
     const found = yield* counted(search(before.result));
     if ('result' in found && found.interrupted) break;
     rows.push(
-      rowOf({ mutation: piece, judgedBy: 'explorer', ...('result' in found ? outcomeOf(found, before) : found) }),
+      matrixRowWithDefaults({
+        mutation: piece,
+        judgedBy: 'explorer',
+        ...('result' in found ? outcomeOf(found, before) : found),
+      }),
     );
   }
   const { draft, properties } = before.result;
@@ -71,7 +75,10 @@ export function* judgingPieces({ whole, mutants }: Mutants): Slices<JudgedPieces
   };
 }
 
-function outcomeOf({ result, reactionsText }: Searched, { result: before, reactionsText: earlier }: Searched): RowOutcome {
+function outcomeOf(
+  { result, reactionsText }: Searched,
+  { result: before, reactionsText: earlier }: Searched,
+): RowOutcome {
   const { states, failures } = result;
   const become = (wanted: string) =>
     result.properties.filter(
@@ -87,14 +94,15 @@ function outcomeOf({ result, reactionsText }: Searched, { result: before, reacti
   const noLongerExercised = become('not exercised').find(
     (each) => before.properties[result.properties.indexOf(each)]?.verdict === 'held',
   );
-  if (noLongerExercised !== undefined) return { outcome: 'killed', states, why: `${noLongerExercised.property} cannot come up any more` };
+  if (noLongerExercised !== undefined)
+    return { outcome: 'killed', states, why: `${noLongerExercised.property} cannot come up any more` };
   const hasNoEffect = reactionsText === earlier && COUNTS_OF_SEARCH.every((count) => result[count] === before[count]);
   return { outcome: hasNoEffect ? 'did nothing' : 'survived', states };
 }
 
 export function protocolMutants(
   whole: ProtocolSystem,
-  incomplete: readonly Incomplete[],
+  incomplete: readonly ProtocolMutant[],
   options: ProtocolVerificationOptions,
 ): Mutants {
   const { charts } = whole.sent.protocol;
@@ -122,7 +130,7 @@ export function systemMutants(
   without: (piece: string) => GenericSystem,
   { isPatient, ...options }: GenericVerificationOptions & { readonly isPatient: boolean },
 ): Mutants {
-  function* searched(system: GenericSystem, limit: number, ample?: number): Slices<Searched> {
+  function* searched(system: GenericSystem, limit: number, ample?: number): InterruptibleWork<Searched> {
     const safe = yield* verifyingGeneric(system, {
       ...options,
       mostStates: limit,
@@ -172,7 +180,7 @@ function reactionsOf({ compiled: { tables } }: GenericSystem): string {
 const COUNTS_OF_SEARCH = ['states', 'edges', 'changingEdges', 'depth'] as const;
 
 /** Describes all transitions of a chart as text, except those that change no state and have no output. */
-function behaviourTextOf({ alphabet, states, rows }: ClosedMachine): string {
+function behaviourTextOf({ alphabet, states, rows }: CompleteTable): string {
   const keyOf = (state: number) => states[state]?.key ?? '';
   const reactionsText = rows.flatMap(([row, next, outputs]) => {
     const from = Math.floor(row / alphabet.length);

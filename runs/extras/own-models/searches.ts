@@ -20,58 +20,68 @@ import { verifyingProtocol } from '../../../extras/own-models/protocol/verificat
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import { allHold, type Limits, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import {
+  allHold,
+  type SearchSizeLimits,
+  type VerificationOutput,
+} from '../../../sims/model-checker/verification-result.ts';
 import type { System } from '../../../sims/system.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { verificationBy } from '../../authors/verification/one-engine.ts';
+import { verifyWithEnginePlan } from '../../authors/verification/one-engine.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
-import { FILE_DETAILS } from '../../inputs/drafts/file-details.ts';
+import { FILE_DETAILS_BY_DRAFT } from '../../inputs/drafts/file-details.ts';
 import {
-  type AskedProof,
   type GenericSearches,
   isOfGenericEngine,
+  type PathReplayModel,
+  type PreparedProof,
   type PreparedVerification,
+  refusedAsOtherKindOfModel,
+  replayModelOfSetting,
   type Searches,
-  unfitForWalk,
-  type Walkable,
-  walkableIn,
 } from '../../kinds/searches.ts';
-import { type ResolvedInputs, refuseIdle } from '../../library/given.ts';
-import { OF_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
-import { refuseAllBut, SYSTEM_RUNS, type VerifySettings } from '../../library/verify-options.ts';
-import { someTrySucceeds } from './bounded-tries.ts';
+import { type ResolvedInputs, refuseOptionsWithoutEffect } from '../../library/given.ts';
+import { OPTIONS_ONLY_FOR_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
+import { refuseVerifyOptionsExcept, SYSTEM_RUNS, type VerifySettings } from '../../library/verify-options.ts';
+import { someSucceedsWithinTimeout } from './bounded-tries.ts';
 import { ownComparison } from './compare-systems.ts';
 import { genericRuns, genericSearch } from './generic-searches.ts';
-import { genericSurvey, setupsOf } from './generic-survey.ts';
-import { ownFrom, ownSystemFrom } from './own-system.ts';
-import { formOfSystem } from './system-form.ts';
+import { genericSearchSettingsOf, genericSurvey } from './generic-survey.ts';
+import { loadUserModel, loadUserSystem } from './own-system.ts';
+import { normalFormOfSystem } from './system-form.ts';
 import { writtenHandlersOf } from './written-handlers.ts';
 
 export const OWN_SEARCHES: Searches = {
   verifier({ file, inline }, options) {
-    const own = ownSystemFrom(file, inline.document);
+    const own = loadUserSystem(file, inline.document);
     if (own instanceof GenericSystem) {
-      refuseAllBut(options, "a system of one's own", ['symmetry', 'liveness', 'closure', 'deadlock', 'runs']);
+      refuseVerifyOptionsExcept(options, "a system of one's own", [
+        'symmetry',
+        'liveness',
+        'closure',
+        'deadlock',
+        'runs',
+      ]);
       return (settings, limits) => systemSearch(own, { ...settings, runs: options.runs ?? SYSTEM_RUNS }, limits);
     }
-    refuseAllBut(options, "a protocol of one's own", ['children', 'symmetry', 'deadMessages']);
+    refuseVerifyOptionsExcept(options, "a protocol of one's own", ['children', 'symmetry', 'deadMessages']);
     return (settings, limits) => protocolSearch(own, settings, limits);
   },
   proof: protocolProof,
   ownComparison,
-  walkable: (saved, system) => (isOfGenericEngine(saved) ? genericWalkable : protocolWalkable)(saved, system),
+  replayModelOf: (saved, system) => (isOfGenericEngine(saved) ? genericWalkable : protocolWalkable)(saved, system),
 };
 
 export const GENERIC_SEARCHES: GenericSearches = {
   verifying: (draft, act, bounds, options, specialised) =>
-    verifyingGenericDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }, specialised),
-  walkable: genericWalkable,
+    verifyingGenericDraft(draft, act, bounds, { ...options, madeUpTries: someSucceedsWithinTimeout }, specialised),
+  replayModelOf: genericWalkable,
   draftForProof,
   comparison: {
     written: writtenHandlersOf,
     provable: provableWithRoles,
-    setups: setupsOf,
+    setups: genericSearchSettingsOf,
     search: genericSearch,
     seededRuns: genericRuns,
     survey: genericSurvey,
@@ -79,12 +89,12 @@ export const GENERIC_SEARCHES: GenericSearches = {
 };
 
 /** `check` cannot judge the traces of an own model, because its properties are in its own file. */
-const withoutTraces = (verified: Verified): Verified => ({ ...verified, traces: [] });
+const withoutTraces = (verified: VerificationOutput): VerificationOutput => ({ ...verified, traces: [] });
 
 function systemSearch(
   system: GenericSystem,
   { symmetry, closure, deadlock = false, runs }: VerifySettings,
-  limits: Limits,
+  limits: SearchSizeLimits,
 ): PreparedVerification {
   if (deadlock && system.properties.some(({ id }) => id === NO_DEADLOCK.id))
     throw usageError(`--deadlock adds the property ${NO_DEADLOCK.id}: give the one in ${system.name} another name`);
@@ -97,23 +107,23 @@ function systemSearch(
       deadlock: deadlock ? 'fails' : 'warns',
       namesIdleHandlers: true,
       refusesHiddenState: true,
-      madeUpTries: someTrySucceeds,
+      madeUpTries: someSucceedsWithinTimeout,
     });
   return {
     plan: classified('verification', {
       draft: system.name,
       settings: { ...settings, runs: crossCheckRuns, ...(deadlock && { deadlock }) },
     }),
-    test: formOfSystem(system),
+    test: normalFormOfSystem(system),
     reported: withoutTraces,
-    verify: (control) => verificationBy(system, { properties: system.properties, search }, control),
+    verify: (control) => verifyWithEnginePlan(system, { properties: system.properties, search }, control),
   };
 }
 
 function protocolSearch(
   system: ProtocolSystem,
   { children, symmetry, deadMessages }: VerifySettings,
-  limits: Limits,
+  limits: SearchSizeLimits,
 ): PreparedVerification {
   const participants =
     children === undefined
@@ -122,14 +132,14 @@ function protocolSearch(
   const settings = { participants, symmetry, deadMessages, ...limits };
   return {
     plan: classified('verification', { draft: system.name, settings }),
-    test: formOfSystem(system),
+    test: normalFormOfSystem(system),
     reported: withoutTraces,
-    file: FILE_DETAILS.get(system.sent.protocol),
+    file: FILE_DETAILS_BY_DRAFT.get(system.sent.protocol),
     verify: (control) =>
       judgeSpareHandlers(
         system,
         (each) =>
-          verificationBy(
+          verifyWithEnginePlan(
             each,
             { properties: each.properties, search: (own) => verifyingProtocol(own, settings) },
             control,
@@ -139,21 +149,23 @@ function protocolSearch(
   };
 }
 
-function protocolProof({ file, inline }: ResolvedInputs, options: ProveOptions): AskedProof {
-  const system = ownFrom(file, inline.document);
+function protocolProof({ file, inline }: ResolvedInputs, options: ProveOptions): PreparedProof {
+  const system = loadUserModel(file, inline.document);
   if (!(system instanceof ProtocolSystem))
     refuseProof(
       `${file}: a system of one's own`,
       'a proof needs participants that meet only through a coordinator, as defineProtocol has them',
     );
-  refuseIdle(options, "a protocol of one's own", (option) => ['draft', ...OF_COMPOSITES].includes(option));
+  refuseOptionsWithoutEffect(options, "a protocol of one's own", (option) =>
+    ['draft', ...OPTIONS_ONLY_FOR_COMPOSITES].includes(option),
+  );
   if (!system.sent.protocol.properties.some((property) => 'never' in property))
     refuseProof(`${file}: a protocol without a "never" property`, 'only those are proved');
   const provable = provableProtocol(system);
   return {
     provable,
-    test: formOfSystem(system),
-    file: FILE_DETAILS.get(system.sent.protocol),
+    test: normalFormOfSystem(system),
+    file: FILE_DETAILS_BY_DRAFT.get(system.sent.protocol),
     faults: provable.settings.map(({ name }) => name),
     around: (prove) =>
       judgeSpareHandlers(
@@ -164,8 +176,8 @@ function protocolProof({ file, inline }: ResolvedInputs, options: ProveOptions):
   };
 }
 
-function genericWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
-  const on = (open: GenericSystem): Parsed<Walkable> =>
+function genericWalkable(saved: SavedPath, system: System): Parsed<PathReplayModel> {
+  const on = (open: GenericSystem): Parsed<PathReplayModel> =>
     parsed({ open: open as unknown as System, replayed: () => replayGenericWalk(open, saved) });
   if (system instanceof GenericSystem) return on(system);
   // A comparison also runs a built-in baseline on the generic engine.
@@ -175,7 +187,9 @@ function genericWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
   return open.ok ? on(open.value) : open;
 }
 
-function protocolWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
-  if (!(system instanceof ProtocolSystem)) return unfitForWalk(system);
-  return walkableIn(protocolSettingSchema, saved, ({ participants }) => protocolExplorable(system, participants));
+function protocolWalkable(saved: SavedPath, system: System): Parsed<PathReplayModel> {
+  if (!(system instanceof ProtocolSystem)) return refusedAsOtherKindOfModel(system);
+  return replayModelOfSetting(protocolSettingSchema, saved, ({ participants }) =>
+    protocolExplorable(system, participants),
+  );
 }

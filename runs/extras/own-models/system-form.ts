@@ -7,20 +7,20 @@ import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ClosedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import type { TestForm } from '../../../properties/results/test-form.ts';
-import { digestsByName, formOfDefinition, LEFT_OUT, withoutMark } from '../../fingerprints/system-form.ts';
-import { formOf } from '../../fingerprints/test-form.ts';
+import { digestsByName, LEFT_OUT, normalFormOfDefinition, withoutReadsOthers } from '../../fingerprints/system-form.ts';
+import { normalFormOf } from '../../fingerprints/test-form.ts';
 
 function formOfProtocol(protocol: ClosedProtocol): TestForm {
   const [events, mishaps] = [protocol.events, protocol.mishaps].map((all) =>
-    digestsByName(all, (each) => [each.name, withoutMark(each)]),
+    digestsByName(all, (each) => [each.name, withoutReadsOthers(each)]),
   );
   const properties = digestsByName(protocol.properties, ({ id, rule: _, ...conditions }) => [id, conditions]);
-  return formOf({ ...protocol, events, mishaps, properties }, LEFT_OUT);
+  return normalFormOf({ ...protocol, events, mishaps, properties }, LEFT_OUT);
 }
 
-export function formOfSystem(system: object): TestForm | undefined {
+export function normalFormOfSystem(system: object): TestForm | undefined {
   if (system instanceof ProtocolSystem) return formOfProtocol(system.sent.protocol);
   return system instanceof GenericSystem
-    ? system.definition && formOfDefinition(system.definition, system.name)
+    ? system.definition && normalFormOfDefinition(system.definition, system.name)
     : undefined;
 }

@@ -2,18 +2,18 @@
 
 import { TestedRole } from '../../../extras/own-models/party/tested-role.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import { filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
 import { type Count, integerFrom } from '../../inputs/documents.ts';
-import { nameWith, type SettingOptions } from '../../inputs/settings.ts';
+import { nameWithParameters, type SettingOptions } from '../../inputs/settings.ts';
 import { resolveDraftInput } from '../../library/given.ts';
 import { DEFAULT_MAX_STATES, type ModelOptions } from '../../library/tester.ts';
-import { freshSeed } from '../../store/results.ts';
+import { resolveRandomSeed } from '../../store/results.ts';
 import { EXPORTS_A_DRAFT } from './own-file.ts';
-import { mutantOf, type OwnModel, ownFrom } from './own-system.ts';
+import { buildModelWithOmissions, loadUserModel, type OwnModel } from './own-system.ts';
 
 export interface SystemOptions extends ModelOptions, SettingOptions {
   /** The most states of the system that are searched. A larger model is tested on seeded runs. */
@@ -32,18 +32,21 @@ export interface GivenSystem {
 }
 
 /** `foundIn` is the system's name in a saved failure, whose parameters are taken over. */
-export function systemGiven(options: SystemOptions, foundIn?: string): GivenSystem {
+export function loadSystemOfOptions(options: SystemOptions, foundIn?: string): GivenSystem {
   const { system, set, maxStates = DEFAULT_MAX_STATES, seed = '1' } = options;
   if (system === undefined) throw usageError('a party needs its model: give --system FILE and --as ROLE');
-  const limits = { maxStates: integerFrom('--max-states', maxStates, 1, 5_000_000), seed: freshSeed(String(seed)) };
+  const limits = {
+    maxStates: integerFrom('--max-states', maxStates, 1, 5_000_000),
+    seed: resolveRandomSeed(String(seed)),
+  };
   const { name, definition: value } = resolveDraftInput(system);
-  const own = partyModelFrom(nameWith(name, set), value, foundIn);
+  const own = partyModelFrom(nameWithParameters(name, set), value, foundIn);
   if (own instanceof ProtocolSystem)
     throw badInput(
       `${name} is a protocol, and a party needs a system`,
       'write it with defineSystem: docs/extras/own-models/own-systems.md',
     );
-  const made = orThrow(name, mutantOf(own, own.more));
+  const made = orThrow(name, buildModelWithOmissions(own, own.more));
   return {
     name: made.name,
     definition: made.definition,
@@ -55,7 +58,7 @@ export function systemGiven(options: SystemOptions, foundIn?: string): GivenSyst
 /** The reader of own models advises `--draft` for the file of a draft, and the commands for a party have no such option. */
 function partyModelFrom(name: string, value?: object, foundIn?: string): OwnModel {
   try {
-    return ownFrom(name, value, foundIn);
+    return loadUserModel(name, value, foundIn);
   } catch (error) {
     if (!(error instanceof InputError) || error.problems[0]?.reason !== EXPORTS_A_DRAFT) throw error;
     throw badInput(
@@ -68,7 +71,8 @@ function partyModelFrom(name: string, value?: object, foundIn?: string): OwnMode
 export function testedRoleOf({ name, definition, limits }: GivenSystem, role: string | undefined): TestedRole {
   const roles = Object.keys(definition.roles);
   if (role === undefined) throw usageError(`give --as ROLE; the roles of ${name} are ${roles.join(', ')}`);
-  if (!roles.includes(role)) throw usageError(`--as ${role}: ${name} has no such role: ${nearestText(role, roles)}`);
+  if (!roles.includes(role))
+    throw usageError(`--as ${role}: ${name} has no such role: ${nearestNameAdvice(role, roles)}`);
   const tested = new TestedRole(definition, role, limits);
   try {
     // Reading this getter searches the model, so that a mistake in the model is reported here.

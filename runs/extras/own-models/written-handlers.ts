@@ -6,12 +6,17 @@
 
 import { wasTaken } from '../../../extras/own-models/drafts-with-roles/steps.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { CHARTS, kindOfChart, MACHINE_BUILDERS, type MachineKind } from '../../../model/composite/machines.ts';
+import {
+  EDITABLE_CHART_NAMES,
+  kindOfChart,
+  MACHINE_BUILDERS,
+  type MachineKind,
+} from '../../../model/composite/machines.ts';
 import { tablesForProof } from '../../../model/composite/tables-for-proof.ts';
 import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import { type OutlinedTransition, writtenTransitionsOf } from '../../../model/machine/outline.ts';
 import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
-import { WrittenTransitions } from '../../authors/judge/written-transitions.ts';
+import { EditedTransitionCoverage } from '../../authors/judge/written-transitions.ts';
 
 interface Branch {
   /** The kind of machine, the state and the event. */
@@ -24,14 +29,14 @@ interface Branch {
 function rowsOf(draft: Draft, kind: MachineKind, { from, trigger }: OutlinedTransition): readonly string[] {
   const tables = tablesForProof(draft);
   if (tables instanceof MachineRefused) return [];
-  return CHARTS.filter((chart) => kindOfChart(chart) === kind)
+  return EDITABLE_CHART_NAMES.filter((chart) => kindOfChart(chart) === kind)
     .flatMap((chart) => tables.outlines[chart] ?? [])
     .flatMap((each) => (each.from === from && each.trigger === trigger ? (each.rows ?? []) : []));
 }
 
 function writtenBranchesOf(draft: Draft): readonly Branch[] {
   const { open, rules } = draft;
-  return CHARTS.flatMap((chart) => {
+  return EDITABLE_CHART_NAMES.flatMap((chart) => {
     const edited = open?.charts[chart];
     if (edited === undefined) return [];
     const kind = kindOfChart(chart);
@@ -52,10 +57,10 @@ function writtenBranchesOf(draft: Draft): readonly Branch[] {
   });
 }
 
-export function writtenHandlersOf(draft: Draft): WrittenTransitions {
+export function writtenHandlersOf(draft: Draft): EditedTransitionCoverage {
   const branches = writtenBranchesOf(draft);
   const handlerOf = new Map(branches.map(({ change, handler }) => [change, handler]));
   const isTaken = (change: OutlineChange): boolean =>
     branches.some(({ handler, transition }) => handler === handlerOf.get(change) && wasTaken(transition));
-  return new WrittenTransitions([...handlerOf.keys()], draft.written?.unreachable, isTaken);
+  return new EditedTransitionCoverage([...handlerOf.keys()], draft.written?.unreachable, isTaken);
 }

@@ -12,20 +12,20 @@ import { LAPSES, SAGA_SCENARIOS, sagaScenariosNamed } from '../../../extras/saga
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
-import { kindOf } from '../../inputs/document-file.ts';
+import { documentKindOf } from '../../inputs/document-file.ts';
 import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { kindOfDraft } from '../../inputs/drafts/family-draft.ts';
 import type { ModelKind } from '../../kinds/kind.ts';
-import { sagaExample, sagaSystemFrom, sagaUnder } from './saga.ts';
+import { readSagaUnderDraft, sagaExample, sagaSystemFrom } from './saga.ts';
 
 export const SAGA_KIND: ModelKind = {
-  called: 'a saga',
+  nameInMessages: 'a saga',
   recordedAs: ['saga'],
-  accepts: (file, draft) => kindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
-  idleInSimulation: [],
+  accepts: (file, draft) => documentKindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
+  optionsRefusedBySim: [],
   simulation(file, options) {
     const holdsExpire = options.faults === 'main' ? 'if any' : options.faults === LAPSES.name;
-    const { plan: act, remarks } = sagaUnder(file, { ...options, holdsExpire });
+    const { plan: act, remarks } = readSagaUnderDraft(file, { ...options, holdsExpire });
     const system = sagaSystemFrom(options.draft, [act], options.inline?.definition);
     const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
     return { kind: 'saga', system: system as System, act, scenarios, remarks };

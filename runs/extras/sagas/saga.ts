@@ -2,7 +2,7 @@
  * Reads a saga's workflow document, lints it, and turns it into a `SagaPlan`, which is what the engines run. A *hold* is the reservation of a tentative step.
  */
 
-import { packaged } from '../../../conformance/io/package-files.ts';
+import { pathInPackage } from '../../../conformance/io/package-files.ts';
 import { lintWorkflow } from '../../../extras/sagas/lint/index.ts';
 import { invariantsOfEffects } from '../../../extras/sagas/lint/invariants-of-effects.ts';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
@@ -15,7 +15,7 @@ import { type Remark, remark } from '../../../properties/results/remarks/index.t
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { InputError, orThrow } from '../../input-error.ts';
-import { holdToLint, type ReadingOptions } from '../../inputs/composite-file.ts';
+import { type ReadingOptions, throwOnLintErrors } from '../../inputs/composite-file.ts';
 import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { isDraftFile } from '../../inputs/drafts/draft-file.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
@@ -28,7 +28,7 @@ export interface ReadSaga {
 
 export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions & PlanOptions): ReadSaga {
   const document = workflowDocumentFrom(file, options.inline?.document);
-  holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
+  throwOnLintErrors({ file, findings: lintWorkflow(document) }, draft, options);
   const plan = orThrow(file, sagaPlanOf(document, options));
   const ofInvariants = invariantsOfEffects
     .check(document)
@@ -43,14 +43,17 @@ export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: Rea
 }
 
 /** Reads the workflow for a command that has `--draft`. A built-in draft's name is checked first. */
-export function sagaUnder(file: string, options: ReadingOptions & PlanOptions & { readonly draft: string }): ReadSaga {
+export function readSagaUnderDraft(
+  file: string,
+  options: ReadingOptions & PlanOptions & { readonly draft: string },
+): ReadSaga {
   const draft = isDraftFile(options.draft) ? { name: options.draft } : familyDraftFrom(SAGA_FAMILY, options.draft, []);
   return sagaFrom(file, draft, options);
 }
 
 /** A workflow of `examples/workflows`, as a saga. */
 export function sagaExample(name: WorkflowExample): SagaPlan {
-  const file = packaged(`examples/workflows/${name}.workflow.json`);
+  const file = pathInPackage(`examples/workflows/${name}.workflow.json`);
   return sagaFrom(file, { name: 'saga-reference' }, { holdsExpire: 'if any' }).plan;
 }
 

@@ -14,20 +14,20 @@ import { CLOSE, usualBusySteps, verifyingSaga } from '../../../extras/sagas/syst
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import type { Limits } from '../../../sims/model-checker/verification-result.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import type { SearchSizeLimits } from '../../../sims/model-checker/verification-result.ts';
 import { type CrossChecked, crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import type { FamilyComparison } from '../../authors/comparison/family-plan.ts';
-import { verificationBy } from '../../authors/verification/one-engine.ts';
-import { formOfDraft } from '../../fingerprints/system-form.ts';
+import { verifyWithEnginePlan } from '../../authors/verification/one-engine.ts';
+import { normalFormOfDraft } from '../../fingerprints/system-form.ts';
 import { changeOf, familyChange } from '../../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
-import { FILE_DETAILS, withRemarks } from '../../inputs/drafts/file-details.ts';
+import { FILE_DETAILS_BY_DRAFT, withRemarks } from '../../inputs/drafts/file-details.ts';
 import type { AskedComparison, ComparedFamily, PreparedVerification, Searches } from '../../kinds/searches.ts';
-import { unfitForWalk, walkableIn } from '../../kinds/searches.ts';
+import { refusedAsOtherKindOfModel, replayModelOfSetting } from '../../kinds/searches.ts';
 import { refuseProof } from '../../library/prove-options.ts';
-import { refuseAllBut, type VerifySettings } from '../../library/verify-options.ts';
-import { sagaBoundsOf, sagaFrom, sagaSystemFrom, sagaUnder } from './saga.ts';
+import { refuseVerifyOptionsExcept, type VerifySettings } from '../../library/verify-options.ts';
+import { readSagaUnderDraft, sagaBoundsOf, sagaFrom, sagaSystemFrom } from './saga.ts';
 import {
   closureAfterFaults,
   EVERY_KIND_OF_STEP,
@@ -37,26 +37,29 @@ import {
   sagaSettingsWithin,
   settingsOfWorkflow,
   usualSagaSettings,
-  withLapses,
+  withHoldExpiry,
 } from './settings.ts';
 
 export const SAGA_SEARCHES: Searches = {
   verifier(_asked, options) {
-    refuseAllBut(options, 'a saga', ['draft', 'allow', 'closure', 'despiteLint']);
+    refuseVerifyOptionsExcept(options, 'a saga', ['draft', 'allow', 'closure', 'despiteLint']);
     return (settings, limits) => sagaSearch(settings, limits, options.allow !== undefined);
   },
   proof: () => refuseProof('a saga', 'its steps are not interchangeable'),
-  walkable: (saved, system) =>
+  replayModelOf: (saved, system) =>
     system instanceof SagaSystem
-      ? walkableIn(sagaSettingSchema, saved, (setting) => sagaExplorable(system, setting))
-      : unfitForWalk(system),
+      ? replayModelOfSetting(sagaSettingSchema, saved, (setting) => sagaExplorable(system, setting))
+      : refusedAsOtherKindOfModel(system),
   comparison: sagaComparison,
 };
 
-function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: boolean): PreparedVerification {
+function sagaSearch(options: VerifySettings, limits: SearchSizeLimits, hasChosenFaults: boolean): PreparedVerification {
   const settings = { ...limits, closure: options.closure };
-  const { plan, remarks } = sagaUnder(options.file, { ...options, holdsExpire: holdsExpireUnder(options.allow) });
-  const bounds = withLapses(sagaBoundsOf(options.allow), plan);
+  const { plan, remarks } = readSagaUnderDraft(options.file, {
+    ...options,
+    holdsExpire: holdsExpireUnder(options.allow),
+  });
+  const bounds = withHoldExpiry(sagaBoundsOf(options.allow), plan);
   const system = sagaSystemFrom(options.draft, [plan], options.inline.definition);
   const { draft } = system;
   const busySteps = hasChosenFaults ? [] : usualBusySteps(plan);
@@ -71,10 +74,10 @@ function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: bo
   };
   return {
     plan: classified('verification', { draft: draft.name, plan, bounds, settings }),
-    test: formOfDraft(draft, plan),
+    test: normalFormOfDraft(draft, plan),
     unchecked: draft.written?.unchecked,
-    file: withRemarks(FILE_DETAILS.get(draft), remarks),
-    verify: (control) => verificationBy(draft, checks, control),
+    file: withRemarks(FILE_DETAILS_BY_DRAFT.get(draft), remarks),
+    verify: (control) => verifyWithEnginePlan(draft, checks, control),
   };
 }
 
@@ -82,7 +85,7 @@ function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: bo
 const SEEDED_RUNS = 4_000;
 
 /** The runs have no bound on busy steps, meet the errors of providers, and check closure under faults. The search does none of that. */
-function samplingSaga(system: SagaSystem, plan: SagaPlan, closure: boolean): Slices<CrossChecked> {
+function samplingSaga(system: SagaSystem, plan: SagaPlan, closure: boolean): InterruptibleWork<CrossChecked> {
   const unclaimed = closure ? [] : CLOSE.map(({ id }) => id);
   return crossCheckOf(system, [{ act: plan, scenarios: SAGA_SCENARIOS, unclaimed }], system.draft)(SEEDED_RUNS);
 }

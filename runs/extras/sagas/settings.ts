@@ -109,14 +109,14 @@ export function usualSagaSettings(): readonly SagaSetting[] {
 }
 
 /** The usual faults do not name `lapses`, since only a workflow with a hold has that fault. */
-export const withLapses = (bounds: SagaBounds, plan: SagaPlan): SagaBounds =>
+export const withHoldExpiry = (bounds: SagaBounds, plan: SagaPlan): SagaBounds =>
   expiringHoldsOf(plan).length > 0 ? { ...bounds, lapses: bounds.lapses ?? 1 } : bounds;
 
 /** The workflows of these settings, each searched once with the given faults. */
 export function sagaSettingsWithin(usual: readonly SagaSetting[], bounds: SagaBounds): readonly SagaSetting[] {
   const plans = new Set(usual.map(({ plan }) => plan));
   return [...plans].flatMap((plan): readonly SagaSetting[] => [
-    { name: `${stepsOf(plan)}; the allowed faults`, judgedBy: 'steps', plan, bounds: withLapses(bounds, plan) },
+    { name: `${stepsOf(plan)}; the allowed faults`, judgedBy: 'steps', plan, bounds: withHoldExpiry(bounds, plan) },
     closureOf(plan),
   ]);
 }

@@ -1,8 +1,8 @@
 /** Where a sidecar keeps its journal. The working folder is no default: the next release would start with an empty journal. */
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { attempt } from '../../../conformance/io/launch/tree.ts';
-import { chunksOf, namesIn } from '../../files.ts';
+import { undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
+import { chunksOf, entriesOfFolder } from '../../files.ts';
 import { usageError } from '../../input-error.ts';
 
 const DEFAULT_NAME = 'sink-journal.sqlite';
@@ -21,7 +21,7 @@ export function journalUrl(given: string | undefined): string {
   const dataDir = process.env.FINALITY_DATA_DIR;
   if (given !== undefined) return given;
   if (dataDir) return `sqlite:${resolve(dataDir, DEFAULT_NAME)}`;
-  const found = namesIn('.').filter((name) => attempt(() => isJournal(name)));
+  const found = entriesOfFolder('.').filter((name) => undefinedIfThrows(() => isJournal(name)));
   const flags = found.map((name) => `--journal sqlite:${resolve(name)}`).join(' or ');
   throw usageError(
     'a sidecar needs --journal or FINALITY_DATA_DIR, so that it finds its promises and revocations at every start',

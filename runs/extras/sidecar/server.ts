@@ -3,8 +3,8 @@
  * take the params alone. Their errors are problem+json (RFC 9457, CEF-COD-08), as is every refusal before a method is reached.
  */
 import { type IncomingMessage, type RequestListener, STATUS_CODES } from 'node:http';
-import { losesDigits } from '../../../conformance/io/exact-json.ts';
-import { MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
+import { jsonParseLosesDigits } from '../../../conformance/io/exact-json.ts';
+import { MAX_WIRE_LINE_BYTES } from '../../../conformance/io/lines.ts';
 import { isTooDeep, MAX_NESTING } from '../../../conformance/io/values.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../../conformance/kit/contract/errors.ts';
 import type { Caller, Recognise } from '../../../extras/production/callers.ts';
@@ -92,9 +92,11 @@ function bytesOf(request: IncomingMessage): Promise<Buffer | undefined> {
   return new Promise((resolve, reject) => {
     request.on('data', (part: Buffer) => {
       length += part.length;
-      if (length <= MAXIMUM_LINE) parts.push(part);
+      if (length <= MAX_WIRE_LINE_BYTES) parts.push(part);
     });
-    request.on('end', () => resolve(length > MAXIMUM_LINE ? undefined : Buffer.concat(parts))).on('error', reject);
+    request
+      .on('end', () => resolve(length > MAX_WIRE_LINE_BYTES ? undefined : Buffer.concat(parts)))
+      .on('error', reject);
   });
 }
 
@@ -144,7 +146,7 @@ export function listenerFor({ handle, isServing, canAlert, recognise, report }: 
     }
     if (request.method !== 'POST') return problem(405, 'POST a request, or GET /health', {}, { allow: 'POST' });
     const bytes = await bytesOf(request);
-    if (bytes === undefined) return problem(413, `a request has at most ${MAXIMUM_LINE} bytes`);
+    if (bytes === undefined) return problem(413, `a request has at most ${MAX_WIRE_LINE_BYTES} bytes`);
     const body = objectIn(bytes);
     const inForm = (outcome: CallOutcome): HttpResponse =>
       path === '/' ? { status: 200, body: { jsonrpc: '2.0', id: body?.id ?? null, ...outcome } } : plainReply(outcome);
@@ -156,9 +158,13 @@ export function listenerFor({ handle, isServing, canAlert, recognise, report }: 
       return inForm({ error: { code: ERROR_CODES.invalidRequest, message: 'a request has a method' } });
     if (caller !== undefined && !mayCall(caller, method))
       return refuse(request, problem(403, `the ${caller} may not call ${method}`));
-    if (method === 'sink.stage' && losesDigits(UTF_8.decode(bytes), path === '/' ? ['params', 'act'] : ['act']))
+    if (
+      method === 'sink.stage' &&
+      jsonParseLosesDigits(UTF_8.decode(bytes), path === '/' ? ['params', 'act'] : ['act'])
+    )
       return inForm({ error: { code: ERROR_CODES.invalidParams, message: LOSES_DIGITS_MESSAGE } });
-    if (METHODS_THAT_ARE_RETRIED.includes(method) && (await hasCallerGone(request))) return problem(503, 'the caller has gone');
+    if (METHODS_THAT_ARE_RETRIED.includes(method) && (await hasCallerGone(request)))
+      return problem(503, 'the caller has gone');
     return inForm(await call(method, params));
   }
 

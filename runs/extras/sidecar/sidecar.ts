@@ -17,7 +17,7 @@ import { type OwnOptions, openSink as openKit, openSinkUnderTest } from '../../.
 import { EXIT } from '../../exit.ts';
 import { readBytes } from '../../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
-import { concealingRun } from '../../run-secrets.ts';
+import { secretHiderForRun } from '../../run-secrets.ts';
 import { journalUrl } from './journal-url.ts';
 import { listenerFor, type Report } from './server.ts';
 
@@ -62,7 +62,7 @@ const bytesOf = (path: string): Buffer => Buffer.from(orThrow(path, readBytes(pa
 /** Reads an effects file that describes the hooks. Most hooks have none, so its reader is imported only here. */
 async function readFile(path: string) {
   const { SIDECAR_FILE, withoutSamples } = await import('../../../conformance/hooks/file/file.ts');
-  const file = await (await import('../../inputs/document-file.ts')).fileFrom(path, SIDECAR_FILE);
+  const file = await (await import('../../inputs/document-file.ts')).readDocumentOrThrow(path, SIDECAR_FILE);
   return { hooks: withoutSamples(file), written: file.spec.source.file };
 }
 
@@ -136,7 +136,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
   const where = journalUrl(options.journal);
   const secrets = [...(callers?.tokens ?? []), ...keys.flatMap((key) => ('k' in key ? key.k : []))];
   const given = { given: [target, where, log], headers: secrets.map((each) => `Authorization: Bearer ${each}`) };
-  let conceal = concealingRun(given);
+  let conceal = secretHiderForRun(given);
   /** The functions that close what has been opened, in the order in which they must run. */
   const opened: (() => Promise<unknown>)[] = [];
   let isServing = true;
@@ -167,7 +167,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
       onUnresponsive: reportRestart,
       readFile: async (path) => {
         const file = await readFile(path);
-        conceal = concealingRun({ ...given, described: file.written });
+        conceal = secretHiderForRun({ ...given, described: file.written });
         return file.hooks;
       },
       ...(providerUrl && { providerUrl }),

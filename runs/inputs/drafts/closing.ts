@@ -6,12 +6,17 @@
 import { type Acts, type CompiledForActs, compileForActs } from '../../../model/family/compile-draft.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
-import { TOO_DEEP } from '../../../model/machine/redraw.ts';
+import { NESTED_TOO_DEEPLY_TEXT } from '../../../model/machine/redraw.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { ModelNote } from '../../../model/model-note.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
-import { familyOf, READERS } from '../../kinds/definitions.ts';
-import { type ClosedDraft, closedDraft, type DraftContext, type DraftWithFunctions } from './composite-draft.ts';
+import { DEFINITION_COMPILERS, familyOf } from '../../kinds/definitions.ts';
+import {
+  type CompiledCompositeDraft,
+  compileCompositeDraft,
+  type DraftContext,
+  type DraftWithFunctions,
+} from './composite-draft.ts';
 
 export interface DraftText {
   readonly path: string;
@@ -23,10 +28,10 @@ export interface DraftText {
 }
 
 /** The result of compiling: a protocol, a draft with its tables, a request to run the file in the caller's process, or problems. */
-export type DraftAnswer =
+export type DraftCompileResult =
   | { readonly protocol: object; readonly warnings: readonly ModelNote[] }
   | CompiledForActs
-  | ClosedDraft
+  | CompiledCompositeDraft
   | DraftWithFunctions
   /** The file defines a system. The generic engine needs its functions, so the caller must run the file itself. */
   | { readonly isOpen: true }
@@ -35,14 +40,14 @@ export type DraftAnswer =
 type Context = Omit<DraftText, 'text'> & DraftContext;
 
 /** Throws what the definition's own code throws, and `MachineRefused`. */
-export function closedDefinition(value: unknown, context: Context): DraftAnswer {
+export function compileDefinition(value: unknown, context: Context): DraftCompileResult {
   if (isSystem(value)) return { isOpen: true };
-  if (isProtocol(value) && READERS.protocol !== undefined) {
+  if (isProtocol(value) && DEFINITION_COMPILERS.protocol !== undefined) {
     context.say('@making the charts of the protocol');
-    return READERS.protocol(value, context.more);
+    return DEFINITION_COMPILERS.protocol(value, context.more);
   }
   const family = familyOf(Object(value).extends);
-  return family === undefined ? closedDraft(value, context) : compileForActs(family, value, context);
+  return family === undefined ? compileCompositeDraft(value, context) : compileForActs(family, value, context);
 }
 
 /** One chart is enough, so that a protocol with a missing chart is reported as such, and is not read as a draft. */
@@ -64,13 +69,13 @@ export function problemOf(error: MachineRefused, text = ''): InputProblem {
 }
 
 /** Turns an error that the user's file has thrown into a problem, with the line if the stack has one. */
-export function thrownBy(error: unknown, path: string, text: string): InputProblem {
+export function problemOfThrownError(error: unknown, path: string, text: string): InputProblem {
   if (error instanceof MachineRefused) return problemOf(error, text);
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   /** XState and the harness walk a chart by recursion. */
   const overflowsInChart = /call stack size/.test(message) && /StateNode|statesIn|copyOf/.test(stack);
-  if (overflowsInChart) return problemOf(new MachineRefused(TOO_DEEP));
+  if (overflowsInChart) return problemOf(new MachineRefused(NESTED_TOO_DEEPLY_TEXT));
   const at = stack.indexOf(path) < 0 ? undefined : /^:(\d+):/.exec(stack.slice(stack.indexOf(path) + path.length));
   const pointer = at === undefined || at === null ? '' : `line ${at[1]}`;
   return {

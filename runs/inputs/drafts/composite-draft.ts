@@ -20,20 +20,25 @@ import { runChartEdits } from '../../../model/composite/edited-charts.ts';
 import { type CompiledCharts, compileCharts } from '../../../model/composite/edited-tables.ts';
 import { checkedNames } from '../../../model/composite/generic-name-checks.ts';
 import { type GenericPart, namesReceiver } from '../../../model/composite/generic-part.ts';
-import { CHARTS, type EditedTables, kindOfChart, MACHINE_BUILDERS } from '../../../model/composite/machines.ts';
+import {
+  EDITABLE_CHART_NAMES,
+  type EditedTables,
+  kindOfChart,
+  MACHINE_BUILDERS,
+} from '../../../model/composite/machines.ts';
 import { isMisspeltTag } from '../../../model/composite/output-checks.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
-import { surplusNotes } from '../../../model/machine/redraws.ts';
-import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
+import { surplusArgumentNotes } from '../../../model/machine/redraws.ts';
+import { refuseUnknownNameInUnreachable } from '../../../model/machine/unreachable.ts';
 import type { ModelNote } from '../../../model/model-note.ts';
 import { TIMERS } from '../../../model/names.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
-import { READERS } from '../../kinds/definitions.ts';
+import { DEFINITION_COMPILERS } from '../../kinds/definitions.ts';
 
-export interface ClosedDraft {
+export interface CompiledCompositeDraft {
   readonly definition: Pick<
     DraftDefinition,
     'extends' | 'switches' | 'rules' | 'claims' | 'failOnWarnings' | 'acceptWarnings'
@@ -65,10 +70,10 @@ export interface DraftContext {
 }
 
 /** Throws what the definition's own code throws, and `MachineRefused`. */
-export function closedDraft(
+export function compileCompositeDraft(
   value: unknown,
   { path, more, say, digest, keepsCharts = false }: DraftContext,
-): ClosedDraft | DraftWithFunctions | { readonly problems: readonly InputProblem[] } {
+): CompiledCompositeDraft | DraftWithFunctions | { readonly problems: readonly InputProblem[] } {
   const read = readDefinition(value);
   if (!read.ok) return read;
   const {
@@ -88,8 +93,8 @@ export function closedDraft(
   const ofFile = draftOf(definition, {}, path);
   const { charts, notes } = runChartEdits(changes, rules, ofFile.ok ? ofFile.value.rules : rules, say);
   const machines = Object.entries({ ...charts, ...roles }).map(([name, { machine }]) => [name, machine] as const);
-  refuseUnknownMark(unreachable, machines);
-  const namesReceivers = CHARTS.some(
+  refuseUnknownNameInUnreachable(unreachable, machines);
+  const namesReceivers = EDITABLE_CHART_NAMES.some(
     (name) => charts[name] !== undefined && namesReceiver(charts[name], MACHINE_BUILDERS[kindOfChart(name)](rules)),
   );
   const hasRoles = namesReceivers || Object.keys(roles).length > 0;
@@ -129,12 +134,12 @@ export function closedDraft(
     machines: closed.machines,
     outlines: closed.outlines ?? {},
     added,
-    notes: [...notes, ...closed.notes, ...surplusNotes([roles, properties])],
+    notes: [...notes, ...closed.notes, ...surplusArgumentNotes([roles, properties])],
   };
   if (!isOpen && !keepsCharts) return answer;
   const draft = draftOf(definition, closed.machines, path, more, added);
   /** This call builds the parties of the added roles, and throws if a role is wrong. */
-  if (draft.ok) READERS.roles?.({ ...draft.value, open });
+  if (draft.ok) DEFINITION_COMPILERS.roles?.({ ...draft.value, open });
   return { ...answer, open };
 }
 
@@ -150,5 +155,5 @@ function durationsOf(started: readonly string[], timers: Readonly<Record<string,
       `/timers: the length of "${unused}" follows from the document`,
       'start a timer of your own in its place',
     );
-  throw new NameRefused(unused, `/timers: no machine starts the timer "${unused}"`, nearestText(unused, started));
+  throw new NameRefused(unused, `/timers: no machine starts the timer "${unused}"`, nearestNameAdvice(unused, started));
 }

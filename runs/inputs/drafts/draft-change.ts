@@ -7,8 +7,8 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { faultsOfChange } from '../../../model/composite/faults-of-change.ts';
 import {
   builtInMachine,
-  CHARTS,
   type ChartName,
+  EDITABLE_CHART_NAMES,
   kindOfChart,
   MACHINE_BUILDERS,
 } from '../../../model/composite/machines.ts';
@@ -21,15 +21,15 @@ import { outlineChanges } from '../../../model/machine/outline-changes.ts';
 import { ambiguity } from '../../../model/registry/index.ts';
 import type { RuleTable } from '../../../model/rule.ts';
 import type { ChangedRule } from '../../../properties/results/result.ts';
-import { beyondTheUsual } from '../../../sims/systems/composite/proved/faults.ts';
+import { faultsNotCoveredByUsual } from '../../../sims/systems/composite/proved/faults.ts';
 import type { DraftChange } from '../../authors/comparison/comparison.ts';
 import { needsGenericEngine } from '../../authors/comparison/composite-settings.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
 import type { VerifiedChange } from '../../authors/verification/change.ts';
 import { type WarningOptions, warningRulesFrom } from '../../library/warning-rules.ts';
-import { FILE_DETAILS, transitionsWrittenIn } from './file-details.ts';
+import { FILE_DETAILS_BY_DRAFT, trackEditedTransitionsOf } from './file-details.ts';
 
-const editedIn = (draft: object): Outlines => FILE_DETAILS.get(draft)?.outlines ?? {};
+const editedIn = (draft: object): Outlines => FILE_DETAILS_BY_DRAFT.get(draft)?.outlines ?? {};
 
 function changedRules(
   table: RuleTable,
@@ -72,7 +72,10 @@ export function compositeChange(drafts: Pair<Draft>): DraftChange {
   };
   const outlinesOf = (draft: Draft): Outlines =>
     Object.fromEntries([
-      ...CHARTS.filter(mayDiffer).map((chart) => [chart, outlineOfChart(draft, chart, !needsGenericEngine(drafts))]),
+      ...EDITABLE_CHART_NAMES.filter(mayDiffer).map((chart) => [
+        chart,
+        outlineOfChart(draft, chart, !needsGenericEngine(drafts)),
+      ]),
       ...Object.entries(draft.open?.roles ?? {}).map(([role, { machine }]) => [role, wholeOutline(machine)]),
     ]);
   return {
@@ -96,30 +99,31 @@ export function familyChange(family: Family, drafts: Pair<FamilyDraft>, acts: re
         .filter(mayDiffer)
         .map((machine) => [
           machine,
-          editedIn(draft)[machine] ?? acts.flatMap((act) => outlineOf(family.given(draft, act, machine))),
+          editedIn(draft)[machine] ?? acts.flatMap((act) => outlineOf(family.uneditedMachineOf(draft, act, machine))),
         ]),
     );
   return {
     transitions: outlineChanges(outlinesOf(drafts[0]), outlinesOf(drafts[1])),
     rules,
-    unreachable: FILE_DETAILS.get(drafts[1])?.unreachable,
+    unreachable: FILE_DETAILS_BY_DRAFT.get(drafts[1])?.unreachable,
   };
 }
 
 /** Returns the faults whose events a changed transition handles, and which a search does not have by default. */
-export const focusOfChange = (
+export const unusualFaultsOfChange = (
   drafts: Pair<Draft>,
   { transitions }: DraftChange = compositeChange(drafts),
-): readonly string[] => beyondTheUsual(faultsOfChange(withTables(drafts[0]), withTables(drafts[1]), transitions));
+): readonly string[] =>
+  faultsNotCoveredByUsual(faultsOfChange(withTables(drafts[0]), withTables(drafts[1]), transitions));
 
 /** What `verify` and `prove` must know of the transitions that the draft's file has written. */
 export function changeOf(draft: Draft | FamilyDraft, options: WarningOptions, hasChosenFaults = false): VerifiedChange {
   return {
-    written: transitionsWrittenIn(draft),
+    written: trackEditedTransitionsOf(draft),
     hasChosenFaults,
-    mayLeaveUntaken: hasChosenFaults || acceptsUntaken(options, FILE_DETAILS.get(draft)),
+    mayLeaveUntaken: hasChosenFaults || acceptsUntakenTransitions(options, FILE_DETAILS_BY_DRAFT.get(draft)),
   };
 }
 
-export const acceptsUntaken = (options: WarningOptions, file: WarningOptions | undefined): boolean =>
+export const acceptsUntakenTransitions = (options: WarningOptions, file: WarningOptions | undefined): boolean =>
   warningRulesFrom(options, file).accepted.includes('never-ran');

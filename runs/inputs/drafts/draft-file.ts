@@ -6,7 +6,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
-import { builtFile, IS_SOURCE, packaged } from '../../../conformance/io/package-files.ts';
+import { builtFile, IS_SOURCE, pathInPackage } from '../../../conformance/io/package-files.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { type DraftDefinition, draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { readDocument } from '../../../model/files/document.ts';
@@ -17,9 +17,9 @@ import { MachineRefused } from '../../../model/machine/table.ts';
 import type { ModelNote } from '../../../model/model-note.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
-import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
-import { FILE_DETAILS, fileWarnings, switchesNamedIn } from './file-details.ts';
-import { definitionIn, loadedValue } from './in-process.ts';
+import { compileDefinition, type DraftCompileResult, type DraftText, problemOf } from './closing.ts';
+import { FILE_DETAILS_BY_DRAFT, fileWarnings, switchesNamedIn } from './file-details.ts';
+import { definitionWithDigest, evaluateModelFile } from './in-process.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
 const MAX_MEMORY_MIB = 1024;
@@ -31,7 +31,7 @@ const WALL_TIME_FACTOR = 10;
 export const isDraftFile = (name: string): boolean => NAME.test(name);
 
 /** Whether the file is a system or a protocol that the user has written in code. All other models are documents. */
-export const isOwnModel = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
+export const isUserModelFile = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
 
 /** Returns the path in such a name. The list is empty for a built-in draft, and for a revision in git, which never changes. */
 export function fileOfDraft(name: string): readonly string[] {
@@ -58,13 +58,13 @@ export function fileNamed(name: string): NamedFile {
 }
 
 /** The program that reads a draft, as arguments of a Node process. */
-export const readerProgram = (): readonly string[] =>
+export const draftReaderArguments = (): readonly string[] =>
   IS_SOURCE
-    ? ['--import', import.meta.resolve('tsx'), packaged('runs/inputs/drafts/reading.ts')]
+    ? ['--import', import.meta.resolve('tsx'), pathInPackage('runs/inputs/drafts/reading.ts')]
     : [builtFile('reading.js')];
 
 /** `reader` has the Node.js arguments of the process that runs the file. `keepsCharts` says that the generic engine will run the draft in any case. */
-export function draftFromFile(name: string, reader = readerProgram(), keepsCharts = false): Parsed<Draft> {
+export function draftFromFile(name: string, reader = draftReaderArguments(), keepsCharts = false): Parsed<Draft> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
   if (isDocumentName(path)) {
@@ -89,7 +89,7 @@ export function draftFromValue(name: string, definition: object, keepsCharts = f
 function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Parsed<CompiledDefinition> {
   const text = programTextOf(bytes);
   if (!text.ok) return text;
-  const loaded = definitionIn(path, text.value);
+  const loaded = evaluateModelFile(path, text.value);
   return loaded.ok
     ? compileInThisProcess(Object(loaded.value.definition), path, more, undefined, {
         ...loaded.value,
@@ -107,10 +107,17 @@ export function compileInThisProcess(
   acts?: DraftText['acts'],
   file: { readonly digest?: string; readonly text?: string; readonly keepsCharts?: boolean } = {},
 ): Parsed<CompiledDefinition> {
-  const digest = () => file.digest ?? loadedValue(definition).digest;
+  const digest = () => file.digest ?? definitionWithDigest(definition).digest;
   try {
     return withoutProblems(
-      closedDefinition(definition, { path, more, acts, say: () => {}, digest, keepsCharts: file.keepsCharts === true }),
+      compileDefinition(definition, {
+        path,
+        more,
+        acts,
+        say: () => {},
+        digest,
+        keepsCharts: file.keepsCharts === true,
+      }),
     );
   } catch (error) {
     if (!(error instanceof MachineRefused)) throw error;
@@ -118,7 +125,7 @@ export function compileInThisProcess(
   }
 }
 
-const withoutProblems = (answer: DraftAnswer): Parsed<CompiledDefinition> =>
+const withoutProblems = (answer: DraftCompileResult): Parsed<CompiledDefinition> =>
   'problems' in answer ? { ok: false, problems: answer.problems } : parsed(answer);
 
 function draftIn(answer: Parsed<CompiledDefinition>, { path, file, more }: Omit<NamedFile, 'bytes'>): Parsed<Draft> {
@@ -156,11 +163,11 @@ function withDetails(
   if (!draft.ok) return draft;
   // A file that only sets switches gives a built-in draft, which may be shared. The details belong to a copy.
   const own = { ...draft.value };
-  FILE_DETAILS.set(own, { outlines, namedSwitches, ...fileWarnings(file, notes, definition) });
+  FILE_DETAILS_BY_DRAFT.set(own, { outlines, namedSwitches, ...fileWarnings(file, notes, definition) });
   return parsed(own);
 }
 
-export type CompiledDefinition = Exclude<DraftAnswer, { readonly problems: unknown }>;
+export type CompiledDefinition = Exclude<DraftCompileResult, { readonly problems: unknown }>;
 
 /** Runs the file in a separate process, and returns what that has compiled. */
 export function compileInChildProcess(
@@ -187,7 +194,7 @@ function committed(path: string, revision: string): Parsed<Uint8Array> {
   return parsed(stdout);
 }
 
-function run(draft: DraftText, reader: readonly string[]): Parsed<DraftAnswer> {
+function run(draft: DraftText, reader: readonly string[]): Parsed<DraftCompileResult> {
   const seconds = Number(process.env.FINALITY_DRAFT_SECONDS ?? '') || MOST_SECONDS;
   /** The process ends before inlined code has repaid its compilation. */
   const limits = [`--max-old-space-size=${MAX_MEMORY_MIB}`, '--no-warnings', '--no-turbo-inlining'];
@@ -204,7 +211,7 @@ function run(draft: DraftText, reader: readonly string[]): Parsed<DraftAnswer> {
   const answer = lines.at(-1);
   if (answer?.startsWith('=') === true) {
     if (printed + complaints !== '') notice((printed + complaints).trimEnd());
-    return parsed(JSON.parse(answer.slice(1)) as DraftAnswer);
+    return parsed(JSON.parse(answer.slice(1)) as DraftCompileResult);
   }
   const place = placeOf(lines);
   if (signal === 'SIGXCPU' || (error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT')

@@ -16,9 +16,15 @@ import { isDocumentName } from '../../files.ts';
 import { orThrow } from '../../input-error.ts';
 import { familyOf } from '../../kinds/definitions.ts';
 import { notice } from '../../notices.ts';
-import { refuseUnfitXState } from '../xstate-version.ts';
-import { compileInChildProcess, compileInThisProcess, fileNamed, isDraftFile, readerProgram } from './draft-file.ts';
-import { FILE_DETAILS, fileWarnings } from './file-details.ts';
+import { refuseUnsupportedXStateVersion } from '../xstate-version.ts';
+import {
+  compileInChildProcess,
+  compileInThisProcess,
+  draftReaderArguments,
+  fileNamed,
+  isDraftFile,
+} from './draft-file.ts';
+import { FILE_DETAILS_BY_DRAFT, fileWarnings } from './file-details.ts';
 import { readCheckingMutation } from './idle-mutation.ts';
 
 /** Returns undefined if the file holds something else, such as a draft of composites. */
@@ -30,7 +36,7 @@ function compileFamilyDraft(name: string, acts?: Acts, definition?: object): Par
     definition !== undefined
       ? compileInThisProcess(definition, path, more, acts)
       : bytes.ok
-        ? compileInChildProcess({ path, more, bytes: bytes.value }, readerProgram(), acts)
+        ? compileInChildProcess({ path, more, bytes: bytes.value }, draftReaderArguments(), acts)
         : bytes;
   return answer.ok ? parsed('closed' in answer.value ? answer.value : undefined) : answer;
 }
@@ -55,7 +61,7 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
   acts: readonly Act[],
   definition?: object,
 ): Draft {
-  refuseUnfitXState();
+  refuseUnsupportedXStateVersion();
   const { kind, prefix, of } = family;
   if (!isDraftFile(name))
     return orThrow('--draft', family.parse(familyOf(name) === undefined ? `${prefix}${name}` : name), EXIT.usage);
@@ -70,13 +76,13 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
     if (!draft.ok) return draft;
     // A built-in draft may be shared, so the details belong to a copy.
     const own = { ...draft.value };
-    FILE_DETAILS.set(own, { outlines, unreachable: data.unreachable, ...fileWarnings(file, notes, data) });
+    FILE_DETAILS_BY_DRAFT.set(own, { outlines, unreachable: data.unreachable, ...fileWarnings(file, notes, data) });
     return parsed(own);
   };
   const editedMachinesOf = (draft: Draft): readonly EditedMachine[] =>
     acts.flatMap((act) =>
-      Object.entries(editedTablesOf(draft, family.needs(act)).machines).flatMap(([machine, edited]) =>
-        edited === undefined ? [] : [{ name: machine, edited, given: family.given(draft, act, machine) }],
+      Object.entries(editedTablesOf(draft, family.cacheKeysOf(act)).machines).flatMap(([machine, edited]) =>
+        edited === undefined ? [] : [{ name: machine, edited, given: family.uneditedMachineOf(draft, act, machine) }],
       ),
     );
   const draft = orThrow(name, readCheckingMutation(name, read, editedMachinesOf));

@@ -7,13 +7,13 @@
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
-import type { Unreachable } from '../../../model/machine/unreachable.ts';
+import type { UnreachableEventsByMachine } from '../../../model/machine/unreachable.ts';
 import type { ModelNote } from '../../../model/model-note.ts';
 import type { WarningFields } from '../../../model/warning-fields.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { nameInId, textsOf } from '../../../properties/results/remarks/index.ts';
 import { remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
-import { WrittenTransitions } from '../../authors/judge/written-transitions.ts';
+import { EditedTransitionCoverage } from '../../authors/judge/written-transitions.ts';
 import { badInput } from '../../input-error.ts';
 import { notice } from '../../notices.ts';
 
@@ -42,11 +42,11 @@ export const withRemarks = (file: FileWarnings | undefined, ofDocument: readonly
 });
 
 /** The names of the warnings for an edit that has no effect. */
-export const IDLE_EDITS: readonly string[] = ['lost-edit', 'unchanged-machine'];
+export const WARNINGS_OF_EDITS_WITHOUT_EFFECT: readonly string[] = ['lost-edit', 'unchanged-machine'];
 
 /** A verdict on such a file would be about another draft than its author means. `draft show` still takes the file. */
-export function refuseIdleEdits({ remarks = [] }: FileWarnings = {}): void {
-  const idle = remarks.filter(({ id }) => IDLE_EDITS.includes(nameInId(id)));
+export function refuseEditsWithoutEffect({ remarks = [] }: FileWarnings = {}): void {
+  const idle = remarks.filter(({ id }) => WARNINGS_OF_EDITS_WITHOUT_EFFECT.includes(nameInId(id)));
   if (idle.length > 0)
     throw badInput(
       textsOf(idle).join('\n'),
@@ -58,18 +58,18 @@ export interface FileDetails extends FileWarnings {
   /** The transitions of the machines that the file edits, as text. */
   readonly outlines: Outlines;
   /** The field `unreachable` of a draft of the gate or of sagas. A composite's draft has that field itself. */
-  readonly unreachable?: Unreachable | undefined;
+  readonly unreachable?: UnreachableEventsByMachine | undefined;
   /** The switches that the file names, even if it gives them their usual values. */
   readonly namedSwitches?: readonly string[];
 }
 
-export const FILE_DETAILS = new WeakMap<object, FileDetails>();
+export const FILE_DETAILS_BY_DRAFT = new WeakMap<object, FileDetails>();
 
 /** Begins to track the transitions that the file of this draft has written. A built-in draft has none. */
-export function transitionsWrittenIn(draft: object): WrittenTransitions {
-  const file = FILE_DETAILS.get(draft);
+export function trackEditedTransitionsOf(draft: object): EditedTransitionCoverage {
+  const file = FILE_DETAILS_BY_DRAFT.get(draft);
   const unreachable = file?.unreachable ?? (draft as Partial<Draft>).written?.unreachable;
-  return WrittenTransitions.inFile(file?.outlines, unreachable);
+  return EditedTransitionCoverage.inFile(file?.outlines, unreachable);
 }
 
 /** `late_prepare` for `reference+late_prepare=accept`. */

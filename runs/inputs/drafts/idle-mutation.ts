@@ -3,11 +3,11 @@
  * chart that M-17 changes. The mistake is added to `written.unchecked`, which keeps every verdict of the run from being a pass.
  */
 import type { Parsed } from '../../../model/input.ts';
-import { OMIT } from '../../../model/machine/omissions.ts';
+import { OMIT_PREFIX } from '../../../model/machine/omissions.ts';
 import { type EditedMachine, unaffectedMachines } from '../../../model/machine/unaffected.ts';
 import { notice, withoutNotices } from '../../notices.ts';
 import { suffixesOf } from './draft-file.ts';
-import { FILE_DETAILS } from './file-details.ts';
+import { FILE_DETAILS_BY_DRAFT } from './file-details.ts';
 
 interface WrittenDraft {
   readonly written?: { readonly unchecked?: readonly string[] };
@@ -20,7 +20,7 @@ export function readCheckingMutation<Draft extends WrittenDraft>(
   editedMachinesOf: (draft: Draft) => readonly EditedMachine[],
 ): Parsed<Draft> {
   const mutant = read(name);
-  const mutation = suffixesOf(name).find((suffix) => suffix.startsWith(OMIT) || !suffix.includes('='));
+  const mutation = suffixesOf(name).find((suffix) => suffix.startsWith(OMIT_PREFIX) || !suffix.includes('='));
   if (!mutant.ok || mutation === undefined || editedMachinesOf(mutant.value).length === 0) return mutant;
   const original = withoutNotices(() => read(name.replace(`+${mutation}`, '')));
   const machines = original.ok
@@ -31,6 +31,6 @@ export function readCheckingMutation<Draft extends WrittenDraft>(
   notice(`warning: ${name}: ${mistake}`);
   const { written } = mutant.value;
   const marked = { ...mutant.value, written: { ...written, unchecked: [...(written?.unchecked ?? []), mistake] } };
-  FILE_DETAILS.set(marked, FILE_DETAILS.get(mutant.value) ?? { outlines: {} });
+  FILE_DETAILS_BY_DRAFT.set(marked, FILE_DETAILS_BY_DRAFT.get(mutant.value) ?? { outlines: {} });
   return { ...mutant, value: marked };
 }

@@ -9,11 +9,11 @@ import { realProcess } from '../../../conformance/io/real-process.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
-import { installStandIns } from '../../../model/machine/ambient.ts';
+import { wrapClockAndRandom } from '../../../model/machine/ambient.ts';
 import * as authoring from '../../authoring.ts';
-import { thrownBy } from './closing.ts';
+import { problemOfThrownError } from './closing.ts';
 
-export interface Loaded {
+export interface LoadedDefinition {
   readonly definition: unknown;
   /** The digest of the file and of the files that it imports. */
   readonly digest: string;
@@ -32,7 +32,7 @@ function inOurRealm(code: string, filename: string): string {
   return `require('${OUR_REALM}').globals.eval(${JSON.stringify(wrapped)})(${PARAMETERS});`;
 }
 
-export function definitionIn(file: string, text: string): Parsed<Loaded> {
+export function evaluateModelFile(file: string, text: string): Parsed<LoadedDefinition> {
   const path = resolve(file);
   /** Loaded here, because most commands read no such file. */
   const create = createRequire(import.meta.url)('jiti').createJiti as typeof createJiti;
@@ -47,12 +47,12 @@ export function definitionIn(file: string, text: string): Parsed<Loaded> {
   const { cache } = createRequire(path);
   const known = new Set(Object.keys(cache));
   // The user's code runs with substitutes for the clocks and `Math.random`.
-  const restore = installStandIns();
+  const restore = wrapClockAndRandom();
   try {
     const exported = create(path, { ...options, transform }).evalModule(text, { filename: path, async: false });
     return parsed({ definition: Object(exported).default, digest: actDigest([...sources]) });
   } catch (error) {
-    return { ok: false, problems: [thrownBy(error, path, text)] };
+    return { ok: false, problems: [problemOfThrownError(error, path, text)] };
   } finally {
     restore();
     /** Node.js loads JSON and CommonJS itself, and would give a later run the file as it was. */
@@ -61,7 +61,7 @@ export function definitionIn(file: string, text: string): Parsed<Loaded> {
 }
 
 /** Wraps a definition that the caller has made in this process. Its digest covers the text of its functions and the configs of its machines. */
-export const loadedValue = (definition: object): Loaded => ({
+export const definitionWithDigest = (definition: object): LoadedDefinition => ({
   definition,
   digest: actDigest(
     JSON.stringify(definition, function written(this: Record<string, unknown>, key, value) {

@@ -6,18 +6,18 @@
 import { readFileSync, writeSync } from 'node:fs';
 import { createJiti } from 'jiti';
 import { xstate } from '../../../model/composite/draft-imports.ts';
-import { installStandIns } from '../../../model/machine/ambient.ts';
+import { wrapClockAndRandom } from '../../../model/machine/ambient.ts';
 import * as authoring from '../../authoring.ts';
-import { closedDefinition, type DraftAnswer, type DraftText, thrownBy } from './closing.ts';
+import { compileDefinition, type DraftCompileResult, type DraftText, problemOfThrownError } from './closing.ts';
 
 const RESULT_DESCRIPTOR = 3;
 
-const EXPORTS_A_PROMISE: DraftAnswer = {
+const EXPORTS_A_PROMISE: DraftCompileResult = {
   problems: [
     { pointer: '', reason: 'it exports a promise', remedy: 'export what it resolves to: await works at top level' },
   ],
 };
-const NO_DEFAULT_EXPORT: DraftAnswer = {
+const NO_DEFAULT_EXPORT: DraftCompileResult = {
   problems: [
     {
       pointer: '',
@@ -27,7 +27,7 @@ const NO_DEFAULT_EXPORT: DraftAnswer = {
     },
   ],
 };
-const NOT_DETERMINISTIC: DraftAnswer = {
+const NOT_DETERMINISTIC: DraftCompileResult = {
   problems: [
     {
       pointer: '',
@@ -64,7 +64,7 @@ function mayNeedLibrary(source: string): boolean {
 const { path, text, more, acts } = JSON.parse(readFileSync(0, 'utf8')) as DraftText;
 const finality = mayNeedLibrary(text) ? await import('../../../index.ts') : authoring;
 
-async function answer(): Promise<DraftAnswer> {
+async function answer(): Promise<DraftCompileResult> {
   try {
     say('@running the file');
     const virtualModules = { 'composite-finality': finality, xstate };
@@ -74,14 +74,14 @@ async function answer(): Promise<DraftAnswer> {
     /** A file without a default export has one here that is made of its other exports. */
     if (!Object.keys(exported).includes('default')) return NO_DEFAULT_EXPORT;
     if (exported.default instanceof Promise) return EXPORTS_A_PROMISE;
-    return closedDefinition(exported.default, { path, more, acts, say });
+    return compileDefinition(exported.default, { path, more, acts, say });
   } catch (error) {
-    return { problems: [thrownBy(error, path, text)] };
+    return { problems: [problemOfThrownError(error, path, text)] };
   }
 }
 
 // The user's code runs with substitutes for the clocks and `Math.random`.
-installStandIns();
+wrapClockAndRandom();
 /** The file must give the same draft every time, or results could not be reproduced. */
 const first = JSON.stringify(await answer());
 /** The file has printed its output once, so the second run is silenced. */

@@ -14,7 +14,7 @@ import { isObject } from '../../../conformance/io/values.ts';
 import type { Parsed } from '../../../model/input.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { RunHeader, RunUnit } from '../../../reports/index.ts';
-import { isLess } from '../../../reports/policy/policy.ts';
+import { isBelowMinimum } from '../../../reports/policy/policy.ts';
 import { blockKey, blockValue, readBlock } from '../../../sims/run/campaign/block-journal.ts';
 import type { FailingRun } from '../../../sims/run/campaign/block-result.ts';
 import { scenarioOf } from '../../../sims/run/campaign/campaign.ts';
@@ -52,16 +52,16 @@ const COUNTED_SINCE: readonly (readonly [release: string, counted: Counted])[] =
 
 /** Undefined for a later release: its counters may stand for properties that are unknown here. */
 export function countedBy(release: string): Counted | undefined {
-  if (isLess(VERSION, release)) return undefined;
-  return COUNTED_SINCE.findLast(([since]) => !isLess(release, since))?.[1];
+  if (isBelowMinimum(VERSION, release)) return undefined;
+  return COUNTED_SINCE.findLast(([since]) => !isBelowMinimum(release, since))?.[1];
 }
 
-export const canAddUp = ({ release }: RunHeader): boolean => countedBy(release) !== undefined;
+export const canMergeShardsOfRelease = ({ release }: RunHeader): boolean => countedBy(release) !== undefined;
 
 /** Refuses parts that cannot be added up, and says whose result it is if they are of an earlier release. */
 export function checkRelease(header: RunHeader): void {
   const { release } = header;
-  if (!canAddUp(header))
+  if (!canMergeShardsOfRelease(header))
     throw badInput(`the parts are of finality ${release}, and this is ${VERSION}`, 'merge them with that release');
   if (release !== VERSION)
     notice(`note: the parts are of finality ${release}, and so is the result; a gate needs a run of ${VERSION}`);

@@ -9,7 +9,7 @@ import { VERSION } from '../../version.ts';
  * count as missing. That needs each shard to hold as many of today's cases as its record announces under `cases`.
  * Otherwise all cases stay, and the result shows the missing ones.
  */
-export function roleOfParts(role: Role, suite: string, parts: readonly RunRecord[]): Role {
+export function roleAsInShards(role: Role, suite: string, parts: readonly RunRecord[]): Role {
   if (parts.every(({ header }) => header.release === VERSION)) return role;
   const casesIn = ({ units }: RunRecord) => role.cases.filter(({ id }) => units.some(({ key }) => key === caseKey(id)));
   const areShardsComplete = parts.every((part) =>

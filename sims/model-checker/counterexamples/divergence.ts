@@ -3,7 +3,7 @@
  * takes the steps of a path in the other draft's state space, and finds the first step that is observed differently there.
  */
 import type { Observation } from '../../../model/observation.ts';
-import type { Searchable } from '../assembly.ts';
+import type { ModelWithinBounds } from '../assembly.ts';
 import { keyOfVector, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { successorsOf } from '../successors/successors.ts';
@@ -21,7 +21,7 @@ export interface Divergence {
 export function divergenceOf(
   space: StateSpace,
   { steps }: TracedPath,
-  nameOf: Searchable['nameOf'],
+  nameOf: ModelWithinBounds['nameOf'],
 ): Divergence | null {
   // Results of an action may look the same and lead to different states, so all of those states are followed.
   let states: readonly StateVector[] = [space.initial];

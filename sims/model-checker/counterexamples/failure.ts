@@ -1,15 +1,15 @@
 /** This file turns a counterexample into what the user gets: a summary for the report, a failure file for `finality replay`, and a trace. */
 
-import { draftWord } from '../../../model/shell-word.ts';
+import { shellWordOfDraftName } from '../../../model/shell-word.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { FailureSummary } from '../../../properties/results/result.ts';
 import { scheduleWithOutcomes, violationLines } from '../../../properties/sentences.ts';
 import type { SavedRunFailure } from '../../run/failures/failure.ts';
 import { type NamedDraft, traceLines } from '../../run/observations/trace-lines.ts';
-import type { Searchable } from '../assembly.ts';
+import type { ModelWithinBounds } from '../assembly.ts';
 import { type SavedPath, savedPathOfSearch } from '../explorer/saved-path.ts';
 import { type TracedPath, traceToViolation } from './path.ts';
-import { type CheckedSystem, counterexampleTimeline } from './timeline.ts';
+import { counterexampleTimeline, type SystemWithProperties } from './timeline.ts';
 
 /** The lines of the trace file for the failure with this id. */
 export interface FoundTrace {
@@ -32,8 +32,8 @@ export interface ReportedFailure {
  * after the path's last step, such as a loop that never ends. Without it, the violation is explained from the trace.
  */
 export function failureOf(
-  system: NamedDraft & CheckedSystem,
-  searchable: Searchable,
+  system: NamedDraft & SystemWithProperties,
+  searchable: ModelWithinBounds,
   property: Property,
   path: TracedPath,
   afterwards?: string,
@@ -44,7 +44,7 @@ export function failureOf(
 
 /** Makes the summary and the trace of a failure whose `id` is known. `afterwards` is the same as for `failureOf`. */
 export function describePath(
-  system: NamedDraft & CheckedSystem,
+  system: NamedDraft & SystemWithProperties,
   id: string,
   property: Property,
   path: TracedPath,
@@ -80,7 +80,7 @@ export function describePath(
  */
 export function replayCommand(id: string, draft: NamedDraft & { readonly replayedUnder?: string | null }): string {
   const isFromFile = draft.written !== undefined || typeof draft.replayedUnder === 'string';
-  return `finality replay ${id}${isFromFile ? ` --draft ${draftWord(draft.name)}` : ''}`;
+  return `finality replay ${id}${isFromFile ? ` --draft ${shellWordOfDraftName(draft.name)}` : ''}`;
 }
 
 /** Returns one sentence for each registry step of a path, up to the violation. */

@@ -4,7 +4,7 @@
  */
 import type { Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
-import type { Searchable } from '../assembly.ts';
+import type { ModelWithinBounds } from '../assembly.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import type { ActionLabel, Successor } from '../successors/successors.ts';
@@ -29,14 +29,14 @@ export interface PathStates {
   readonly space: StateSpace;
   /** The initial state, and then the state after each step. */
   readonly vectors: readonly StateVector[];
-  readonly nameOf: Searchable['nameOf'];
+  readonly nameOf: ModelWithinBounds['nameOf'];
 }
 
 /** `violationIndex` is the index in the trace of the observation that completes a violation, if one does. */
 export function pathOfSteps(
   space: StateSpace,
   successors: readonly Successor[],
-  nameOf: Searchable['nameOf'],
+  nameOf: ModelWithinBounds['nameOf'],
   violationIndex?: number,
 ): TracedPath {
   const { observer } = space.assembly;

@@ -4,7 +4,7 @@
  * is the next remembered state. So the result is a real path, on which every child keeps its name.
  */
 import { hasProperty } from '../../../properties/property-set.ts';
-import type { Searchable } from '../assembly.ts';
+import type { ModelWithinBounds } from '../assembly.ts';
 import { AT_END_OF_TRACE, type Observer, WITHIN_TRACE } from '../observer.ts';
 import { representativeOf, sortedOrderOf, usesSymmetry } from '../reductions/symmetry.ts';
 import type { SearchViolation } from '../search/result.ts';
@@ -19,7 +19,7 @@ export function pathToViolation(
   space: StateSpace,
   violation: SearchViolation,
   askedForSymmetry: boolean,
-  nameOf: Searchable['nameOf'],
+  nameOf: ModelWithinBounds['nameOf'],
 ): TracedPath {
   const { observer } = space.assembly;
   const symmetry = usesSymmetry(space.assembly, askedForSymmetry);

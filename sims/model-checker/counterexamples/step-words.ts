@@ -7,15 +7,18 @@ import { isAddedMessage, type Observation } from '../../../model/observation.ts'
 import type { NextStep } from '../../../properties/results/exploration.ts';
 import { stepText } from '../../../properties/results/step-grammar.ts';
 import { essentialObservations, stepInWords } from '../../../properties/step-in-words.ts';
-import { storedWords } from '../../../properties/stored-words.ts';
+import { storedPhraseOf } from '../../../properties/stored-words.ts';
 import type { ActionLabel, Successor } from '../successors/successors.ts';
 import type { PathStates, PathStep } from './path.ts';
 
 /** The state space that a step belongs to, and the names of its children. */
-export type Naming = Pick<PathStates, 'space' | 'nameOf'>;
+export type SpaceWithChildNames = Pick<PathStates, 'space' | 'nameOf'>;
 
 /** Turns the ids of a step's observations into full observations, numbered from 0. */
-export function observationsOf({ space, nameOf }: Naming, { observations }: Successor): readonly Observation[] {
+export function observationsOf(
+  { space, nameOf }: SpaceWithChildNames,
+  { observations }: Successor,
+): readonly Observation[] {
   const { observer } = space.assembly;
   if (observer === undefined) return [];
   return observations.map(({ id, child, composite }, seq) =>
@@ -24,7 +27,7 @@ export function observationsOf({ space, nameOf }: Naming, { observations }: Succ
 }
 
 /** Returns the name of the action with the child's name in it: "ttl fires at child" becomes "ttl fires at hotel". */
-export function stepName({ name, child }: ActionLabel, nameOf: Naming['nameOf']): string {
+export function stepName({ name, child }: ActionLabel, nameOf: SpaceWithChildNames['nameOf']): string {
   if (child === null) return name;
   return / to leg/.test(name) ? `${name} of ${nameOf(child)}` : name.replace(/\bchild\b/, nameOf(child));
 }
@@ -33,28 +36,35 @@ export function stepName({ name, child }: ActionLabel, nameOf: Naming['nameOf'])
  * Returns a sentence for a report. `traceSoFar` lets the wording refer to what has happened before the step. `stepInWords` says which `party`
  * acts and what that party does, and `stepText` joins those into a sentence.
  */
-export function stepWords(naming: Naming, step: Successor, traceSoFar?: readonly Observation[]): string {
+export function stepSentence(
+  naming: SpaceWithChildNames,
+  step: Successor,
+  traceSoFar?: readonly Observation[],
+): string {
   const words = stepInWords(observationsOf(naming, step), traceSoFar);
   if (words === undefined || words.role === 'engine') return stepName(step, naming.nameOf);
   return stepText(words.party, words.text, words.form);
 }
 
 /** Returns the description that a failure file stores. A replay compares it, so unlike `stepSentence` it must never change. */
-export function storedWordsOf(step: PathStep, nameOf: Naming['nameOf']): string {
+export function storedDescriptionOfPathStep(step: PathStep, nameOf: SpaceWithChildNames['nameOf']): string {
   // Only the observations that matter to a reader are kept, and all of those belong to one party. Messages that a draft file adds are left
   // out.
   const reported = essentialObservations(step.observations.filter((observation) => !isAddedMessage(observation)));
   const [first] = reported;
   if (first === undefined || first.role === 'engine') return stepName(step, nameOf);
-  return `${first.party}: ${[...new Set(reported.map(storedWords))].join(', ')}`;
+  return `${first.party}: ${[...new Set(reported.map(storedPhraseOf))].join(', ')}`;
 }
 
-export const storedStepWords = (naming: Naming, step: Successor): string =>
-  storedWordsOf({ name: step.name, child: step.child, observations: observationsOf(naming, step) }, naming.nameOf);
+export const storedDescriptionOfSuccessor = (naming: SpaceWithChildNames, step: Successor): string =>
+  storedDescriptionOfPathStep(
+    { name: step.name, child: step.child, observations: observationsOf(naming, step) },
+    naming.nameOf,
+  );
 
 /** Returns the sentence of `stepSentence` in parts, for the explorer's page: the party, its first phrase (`lead`), and the other phrases (`follows`). */
 export function stepParts(
-  naming: Naming,
+  naming: SpaceWithChildNames,
   step: Successor,
   traceSoFar: readonly Observation[],
 ): Pick<NextStep, 'party' | 'lead' | 'follows' | 'accessesLog'> {
@@ -68,7 +78,7 @@ export function stepParts(
 }
 
 /** Returns the party to which an action happens. */
-function partyOfAction({ space, nameOf }: Naming, { name, child }: ActionLabel): string {
+function partyOfAction({ space, nameOf }: SpaceWithChildNames, { name, child }: ActionLabel): string {
   if (child !== null) return nameOf(child);
   const role = space.assembly.spontaneous.find((spontaneous) => spontaneous.name === name)?.at;
   return role === 'log' || role === 'operator' ? role : 'coordinator';

@@ -9,13 +9,13 @@ import { namedTimeline, type PartyNames } from '../../../properties/party-names.
 import type { MonitorSettings, Property } from '../../../properties/property.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
-import { machinesOf } from '../../run/timeline/party-states.ts';
+import { machinesForTimeline } from '../../run/timeline/party-states.ts';
 import { traceWithCauses } from './causes.ts';
 import { partyStatesAlong } from './party-states.ts';
 import type { PathStates, TracedPath } from './path.ts';
 
 /** A timeline needs a system's properties, the settings of its monitors (`judgement`), and the names that its parties have in reports. */
-export interface CheckedSystem {
+export interface SystemWithProperties {
   readonly properties: readonly Property[];
   readonly judgement: MonitorSettings;
   readonly names?: PartyNames | undefined;
@@ -25,14 +25,14 @@ export interface CheckedSystem {
 export function pathTimeline(
   path: TracedPath,
   states: PathStates,
-  system: CheckedSystem,
+  system: SystemWithProperties,
   property?: Property,
 ): Timeline {
   const { properties, judgement, names } = system;
   // Of two composites, the timeline shows the machines of the one that the last observation belongs to.
   const compositeNames = [...new Set(path.trace.map(({ composite }) => composite))];
   const shownComposite = compositeNames.indexOf(path.trace[path.lastIndex]?.composite ?? '');
-  const machines = machinesOf(partyStatesAlong(states, path.steps, shownComposite));
+  const machines = machinesForTimeline(partyStatesAlong(states, path.steps, shownComposite));
   // The first observation of each step gets the name of the step as its reason.
   const reasons = new Map(
     path.steps.flatMap(({ name, observations: [first] }) => (first === undefined ? [] : [[first.seq, name]])),
@@ -50,7 +50,7 @@ export function pathTimeline(
 export function counterexampleTimeline(
   path: TracedPath,
   states: PathStates,
-  system: CheckedSystem,
+  system: SystemWithProperties,
   property: Property,
 ): Timeline {
   const timeline = pathTimeline(path, states, system, property);

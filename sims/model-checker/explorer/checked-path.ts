@@ -6,7 +6,7 @@ import { CompositeJudge } from '../../../properties/judge.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { pathOfSteps, type TracedPath } from '../counterexamples/path.ts';
 import type { Successor } from '../successors/successors.ts';
-import type { Explorable } from './explorable.ts';
+import type { ExplorerInput } from './explorable.ts';
 
 export interface CheckedPath {
   readonly path: TracedPath;
@@ -20,7 +20,7 @@ export interface CheckedPath {
  * passes the property that its failure file was saved for.
  */
 export function checkPath(
-  { context, system }: Explorable,
+  { context, system }: ExplorerInput,
   steps: readonly Successor[],
   recorded?: string,
 ): CheckedPath {

@@ -3,7 +3,7 @@
  * the same step in every process. The order of the successors does not ensure that, because it depends on which messages
  * have been seen first. So this file sorts the steps of a state by child, name and description.
  */
-import { type Naming, storedStepWords } from '../counterexamples/step-words.ts';
+import { type SpaceWithChildNames, storedDescriptionOfSuccessor } from '../counterexamples/step-words.ts';
 import { areEqual } from '../state/int-arrays.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { type Successor, Successors } from '../successors/successors.ts';
@@ -17,9 +17,9 @@ export interface Choice {
 export class StepChoices {
   readonly successors: Successors;
   /** The context has the state space, and the names of its children. */
-  private readonly context: Naming;
+  private readonly context: SpaceWithChildNames;
 
-  constructor(context: Naming) {
+  constructor(context: SpaceWithChildNames) {
     this.context = context;
     this.successors = new Successors(context.space);
   }
@@ -38,7 +38,7 @@ export class StepChoices {
   inState(state: StateVector): readonly Choice[] {
     return this.successors
       .of(state)
-      .map((step) => ({ step, words: storedStepWords(this.context, step) }))
+      .map((step) => ({ step, words: storedDescriptionOfSuccessor(this.context, step) }))
       .toSorted(
         (a, b) =>
           (a.step.child ?? -1) - (b.step.child ?? -1) || compare(a.step.name, b.step.name) || compare(a.words, b.words),

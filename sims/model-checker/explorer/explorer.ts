@@ -10,10 +10,15 @@ import type { CompositeMessage } from '../../../model/outputs.ts';
 import { observationsOfViolation } from '../../../properties/counterpart.ts';
 import { withNames } from '../../../properties/party-names.ts';
 import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import type { ExploredPlace, GoodEnd, NextStep, Underway } from '../../../properties/results/exploration.ts';
+import type {
+  ExploredPlace,
+  GoodEndReachability,
+  NextStep,
+  PendingInputsOfParty,
+} from '../../../properties/results/exploration.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { noReturnInTimeline } from '../../run/timeline/no-return.ts';
-import { observationsOf, stepName, stepParts, stepWords } from '../counterexamples/step-words.ts';
+import { observationsOf, stepName, stepParts, stepSentence } from '../counterexamples/step-words.ts';
 import { pathTimeline, withMessageNames } from '../counterexamples/timeline.ts';
 import { type ExplorationContext, isAnyFault } from '../no-return/context.ts';
 import { GoodEnds } from '../no-return/good-ends.ts';
@@ -27,17 +32,17 @@ import { NO_MESSAGE_TYPES } from '../successors/message-types.ts';
 import type { Successor } from '../successors/successors.ts';
 import { checkPath } from './checked-path.ts';
 import { StepChoices } from './choices.ts';
-import type { Explorable } from './explorable.ts';
+import type { ExplorerInput } from './explorable.ts';
 
 /** The searches for good ends may look at so many steps for one page. */
 const STEP_BUDGET = 30_000;
 
 export class Explorer {
-  readonly explorable: Explorable;
+  readonly explorable: ExplorerInput;
   readonly choices: StepChoices;
   private readonly goodEnds: GoodEnds;
 
-  constructor(explorable: Explorable) {
+  constructor(explorable: ExplorerInput) {
     this.explorable = explorable;
     this.choices = new StepChoices(explorable.context);
     this.goodEnds = new GoodEnds(explorable.context, this.choices.successors, STEP_BUDGET);
@@ -58,7 +63,7 @@ export class Explorer {
       const { party, lead, follows, accessesLog } = stepParts(context, step, trace);
       return {
         step: named(stepName(step, context.nameOf)),
-        text: named(stepWords(context, step, trace)),
+        text: named(stepSentence(context, step, trace)),
         party: party && named(party),
         lead: named(lead),
         follows: named(follows),
@@ -125,7 +130,7 @@ function asMatchedSteps({ space }: ExplorationContext, steps: readonly Successor
 const propertyIdsIn = ({ space }: ExplorationContext, set: PropertySet): readonly string[] =>
   (space.assembly.observer?.properties ?? []).filter((_, index) => hasProperty(set, index));
 
-function goodEndOf(isReachable: boolean | undefined): GoodEnd {
+function goodEndOf(isReachable: boolean | undefined): GoodEndReachability {
   if (isReachable === undefined) return 'unknown';
   return isReachable ? 'ahead' : 'lost';
 }
@@ -135,7 +140,7 @@ function pendingIn(
   { space, nameOf }: ExplorationContext,
   state: StateVector,
   steps: readonly Successor[],
-): readonly Underway[] {
+): readonly PendingInputsOfParty[] {
   const { machines, assembly } = space;
   /** Unless the network delivers only once, it keeps a delivered message, which may arrive again. */
   function hasArrived(events: readonly EventObject[], to: 'child' | 'leg', child: number): boolean {

@@ -13,9 +13,9 @@ import { scheduleOf, violationLines } from '../../../properties/sentences.ts';
 import { observationLine } from '../../run/failures/failure.ts';
 import { propertyOf } from '../../run/failures/summary.ts';
 import type { TracedPath } from '../counterexamples/path.ts';
-import type { Naming } from '../counterexamples/step-words.ts';
+import type { SpaceWithChildNames } from '../counterexamples/step-words.ts';
 import { counterexampleTimeline } from '../counterexamples/timeline.ts';
-import { type Closure, checkingClosure, closureCounterexamples } from '../liveness/closure.ts';
+import { type ClosureCheckResult, checkingClosure, closureCounterexamples } from '../liveness/closure.ts';
 import { isAnyFault } from '../no-return/context.ts';
 import { runToCompletion } from '../slices.ts';
 import { keyOfVector } from '../state/state-vector.ts';
@@ -24,7 +24,7 @@ import type { StateSpace } from '../successors/state-space.ts';
 import type { Successor } from '../successors/successors.ts';
 import { type CheckedPath, checkPath } from './checked-path.ts';
 import { StepChoices } from './choices.ts';
-import type { Explorable } from './explorable.ts';
+import type { ExplorerInput } from './explorable.ts';
 import type { SavedPath, SavedStep } from './saved-path.ts';
 
 const MAX_FURTHER_STEPS = 500;
@@ -41,7 +41,7 @@ export interface RetakenSteps {
  * effect or not. So all outcomes are followed, and those that fit the later steps best remain. A saved step has the name of its action in
  * `step`, and the description of what was observed in `shows`.
  */
-function pathsOfSavedSteps(naming: Naming, schedule: readonly SavedStep[]): readonly RetakenSteps[] {
+function pathsOfSavedSteps(naming: SpaceWithChildNames, schedule: readonly SavedStep[]): readonly RetakenSteps[] {
   const choices = new StepChoices(naming);
   const childNameOf = ({ child }: Successor) => (child === null ? null : naming.nameOf(child));
   let paths: readonly RetakenSteps[] = [{ steps: [], diverged: undefined }];
@@ -63,7 +63,7 @@ function pathsOfSavedSteps(naming: Naming, schedule: readonly SavedStep[]): read
 }
 
 /** Takes the saved steps again. Of several paths that fit them, one that ends in a violation is preferred. */
-export function retakeSteps({ context }: Explorable, schedule: readonly SavedStep[]): RetakenSteps {
+export function retakeSteps({ context }: ExplorerInput, schedule: readonly SavedStep[]): RetakenSteps {
   const paths = pathsOfSavedSteps(context, schedule);
   const violates = ({ steps }: RetakenSteps): boolean =>
     steps.slice(-1).some(({ violated }) => violated !== NO_PROPERTIES);
@@ -71,7 +71,11 @@ export function retakeSteps({ context }: Explorable, schedule: readonly SavedSte
 }
 
 /** Checks whether a fair run that begins with the saved steps can still go on for ever. Each path that fits the steps is checked in turn. */
-function closureAfter(explorable: Explorable, property: Property, schedule: readonly SavedStep[]): Closure {
+function closureAfter(
+  explorable: ExplorerInput,
+  property: Property,
+  schedule: readonly SavedStep[],
+): ClosureCheckResult {
   const { searchable, fairness } = explorable.closureOf(property);
   let pathCount = 1;
   for (let index = 0; ; index++) {
@@ -88,7 +92,7 @@ function closureAfter(explorable: Explorable, property: Property, schedule: read
 }
 
 /** Extends a path until each fault-free step would repeat a state. Timers come last, as if messages and answers were fast. */
-function continuedWithoutFaults({ context }: Explorable, retaken: readonly Successor[]): readonly Successor[] {
+function continuedWithoutFaults({ context }: ExplorerInput, retaken: readonly Successor[]): readonly Successor[] {
   const choices = new StepChoices(context);
   const steps = [...retaken];
   const seen = new Set([keyOfVector(choices.stateAfter(steps))]);
@@ -114,7 +118,7 @@ interface Replayed {
   readonly mismatch?: ReplayResult['diverged'];
 }
 
-function runSavedPath(explorable: Explorable, saved: SavedPath, recorded: Property): Replayed {
+function runSavedPath(explorable: ExplorerInput, saved: SavedPath, recorded: Property): Replayed {
   const closure = saved.endless === true ? closureAfter(explorable, recorded, saved.schedule) : undefined;
   const [endless] = closure === undefined ? [] : closureCounterexamples(closure);
   if (endless !== undefined)
@@ -136,7 +140,7 @@ function runSavedPath(explorable: Explorable, saved: SavedPath, recorded: Proper
 
 /** Returns the verdict of `finality replay` with all that its report shows, and the trace of the replayed run. */
 export function replaySavedPath(
-  explorable: Explorable,
+  explorable: ExplorerInput,
   saved: SavedPath,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const { system } = explorable;

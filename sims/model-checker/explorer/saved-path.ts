@@ -6,12 +6,12 @@
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
-import type { Searchable } from '../assembly.ts';
+import type { ModelWithinBounds } from '../assembly.ts';
 import { type PathStep, type TracedPath, traceToViolation } from '../counterexamples/path.ts';
-import { storedWordsOf } from '../counterexamples/step-words.ts';
+import { storedDescriptionOfPathStep } from '../counterexamples/step-words.ts';
 import type { Successor } from '../successors/successors.ts';
 import { checkPath, stepIndexOf } from './checked-path.ts';
-import type { Explorable } from './explorable.ts';
+import type { ExplorerInput } from './explorable.ts';
 
 export const SAVED_PATH_FORMAT = { format: 'composite-finality/explored-failure', version: 1 } as const;
 const MAX_STEPS = 10_000;
@@ -38,7 +38,7 @@ export const savedPathSchema = z.strictObject({
 export type SavedPath = z.infer<typeof savedPathSchema>;
 
 /** Keeps the steps up to the last one that violates something. Returns undefined if they violate nothing that the draft claims. */
-export function savedPathOf(explorable: Explorable, steps: readonly Successor[]): SavedPath | undefined {
+export function savedPathOf(explorable: ExplorerInput, steps: readonly Successor[]): SavedPath | undefined {
   const { context, system, setting } = explorable;
   const { path, violations } = checkPath(explorable, steps);
   const lastStep = Math.max(...violations.map(({ traceIndex }) => stepIndexOf(path, traceIndex)));
@@ -65,7 +65,7 @@ export function savedPathOf(explorable: Explorable, steps: readonly Successor[])
  */
 export function savedPathOfSearch(
   draft: string,
-  { setting, stored = setting, nameOf }: Searchable,
+  { setting, stored = setting, nameOf }: ModelWithinBounds,
   property: string,
   path: TracedPath,
   isEndless: boolean,
@@ -82,11 +82,11 @@ export function savedPathOfSearch(
   };
 }
 
-const savedSteps = (steps: readonly PathStep[], nameOf: Searchable['nameOf']): SavedStep[] =>
+const savedSteps = (steps: readonly PathStep[], nameOf: ModelWithinBounds['nameOf']): SavedStep[] =>
   steps.map((step) => ({
     step: step.name,
     child: step.child === null ? null : nameOf(step.child),
-    shows: storedWordsOf(step, nameOf),
+    shows: storedDescriptionOfPathStep(step, nameOf),
   }));
 
 /** Returns the property with the first ten hexadecimal digits of the SHA-256 of `content`, as in `T1-b0d818600a`. */

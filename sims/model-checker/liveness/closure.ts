@@ -7,16 +7,16 @@
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
-import type { Assembly, Searchable } from '../assembly.ts';
+import type { Assembly, ModelWithinBounds } from '../assembly.ts';
 import { pathOfSteps, type TracedPath } from '../counterexamples/path.ts';
 import { stepName } from '../counterexamples/step-words.ts';
 import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
-import { counting, reporting, type Slices } from '../slices.ts';
+import { type InterruptibleWork, withCountAsProgress, withReportsConverted } from '../slices.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { StateSpace } from '../successors/state-space.ts';
 import type { Successor } from '../successors/successors.ts';
 import { findFairLasso } from './fair-cycles.ts';
-import { FAIR, type Fairness } from './fairness.ts';
+import { ALL_FAIRNESS_ASSUMPTIONS, type Fairness } from './fairness.ts';
 import { buildingGraph, stepsTo } from './graph.ts';
 import { nearestStuckNode } from './stuck-states.ts';
 
@@ -29,10 +29,10 @@ export type ClosureScope =
   | { readonly kind: 'within the bounds'; readonly fairness: Fairness }
   | { readonly kind: 'left out' };
 
-export interface Closure {
+export interface ClosureCheckResult {
   readonly verdict: PropertyVerdict;
   /** The act and the bounds that have decided the verdict. */
-  readonly searchable: Searchable;
+  readonly searchable: ModelWithinBounds;
   /** The machines' tables from each graph. They record which events have come up. */
   readonly tables: readonly TablesAfterRun[];
   /** The number of states in all graphs, or as many as were found before the limit. */
@@ -54,20 +54,20 @@ type Beginning = (space: StateSpace) => readonly Successor[];
  * progress, and a caller that sends `true` back interrupts it.
  */
 export function* checkingClosure(
-  settings: readonly Searchable[],
+  settings: readonly ModelWithinBounds[],
   property: Property,
   mostStates: number,
-  fairness = FAIR,
+  fairness = ALL_FAIRNESS_ASSUMPTIONS,
   beginning: Beginning = () => [],
-): Slices<Closure> {
-  const results: Closure[] = [];
+): InterruptibleWork<ClosureCheckResult> {
+  const results: ClosureCheckResult[] = [];
   let states = 0;
   for (const setting of settings) {
-    const slices = reporting(
+    const slices = withReportsConverted(
       checkingSetting(setting, property, mostStates, fairness, beginning),
       (more) => states + more,
     );
-    const closure = yield* counting('closure', slices);
+    const closure = yield* withCountAsProgress('closure', slices);
     results.push(closure);
     states += closure.states;
     if (closure.verdict === 'violated') break;
@@ -83,12 +83,12 @@ export function* checkingClosure(
  * a network in which each message arrives once.
  */
 function* checkingSetting(
-  searchable: Searchable,
+  searchable: ModelWithinBounds,
   property: Property,
   mostStates: number,
   fairness: Fairness,
   beginning: Beginning,
-): Slices<Closure, number> {
+): InterruptibleWork<ClosureCheckResult, number> {
   const assembly = searchable.assembly([property]);
   const { closure, reliesOnMessages } = yield* checkingGraph(searchable, assembly, mostStates, fairness, beginning);
   const hasEdits = (assembly.edited ?? []).length > 0;
@@ -105,12 +105,12 @@ function* checkingSetting(
 
 /** Builds one graph and checks it. Yields the number of states so far. */
 function* checkingGraph(
-  searchable: Searchable,
+  searchable: ModelWithinBounds,
   assembly: Assembly,
   mostStates: number,
   fairness: Fairness,
   beginning: Beginning,
-): Slices<{ readonly closure: Closure; readonly reliesOnMessages: () => boolean }, number> {
+): InterruptibleWork<{ readonly closure: ClosureCheckResult; readonly reliesOnMessages: () => boolean }, number> {
   const { nameOf, onlyActingChild } = searchable;
   // The reduction `deadMessages` drops the messages to which no machine can react any more.
   const space = new StateSpace(assembly, { deadMessages: true });
@@ -128,7 +128,7 @@ function* checkingGraph(
   }
   const graph = slice.done === true ? slice.value : undefined;
   if (graph === undefined) {
-    const closure: Closure = {
+    const closure: ClosureCheckResult = {
       verdict: 'not judged',
       searchable,
       tables,
@@ -145,7 +145,7 @@ function* checkingGraph(
   const stuck = nearestStuckNode(graph, isClosed);
   const lasso = findFairLasso(graph, isClosed, fairness);
   const verdictWithoutViolation = isClosed.includes(true) ? 'held' : 'not exercised';
-  const closure: Closure = {
+  const closure: ClosureCheckResult = {
     verdict: stuck !== undefined || lasso !== undefined ? 'violated' : verdictWithoutViolation,
     searchable,
     tables,
@@ -175,7 +175,7 @@ function hasAnotherChildActed(space: StateSpace, acting: number | undefined): (s
 }
 
 /** Describes the check for a report, or returns null if it has no verdict. `where` describes the settings. */
-export function closureText(closure: Closure | undefined, where: string): string | null {
+export function closureText(closure: ClosureCheckResult | undefined, where: string): string | null {
   return closure === undefined || closure.verdict === 'not judged' ? null : `${closure.states} states, ${where}`;
 }
 
@@ -183,7 +183,7 @@ export function closureText(closure: Closure | undefined, where: string): string
 export function closureCounterexamples({
   stuck,
   lasso,
-}: Closure): readonly { readonly path: TracedPath; readonly afterwards: string }[] {
+}: ClosureCheckResult): readonly { readonly path: TracedPath; readonly afterwards: string }[] {
   if (lasso !== null) {
     const forEver = lasso.loop.length === 0 ? 'nothing happens any more' : lasso.loop.join('; ');
     return [{ path: lasso.stem, afterwards: `then, for ever: ${forEver}` }];

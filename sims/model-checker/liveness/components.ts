@@ -2,7 +2,7 @@
  * This file finds the strongly connected components of a graph with Tarjan's algorithm. A graph of states is too deep for
  * recursion, so the depth-first search keeps its own stack in typed arrays.
  */
-import { Pace, type Pausing } from '../pace.ts';
+import { type PausableWork, PauseCounter } from '../pace.ts';
 import { runToCompletion } from '../slices.ts';
 
 /** `Digraph.successor` returns this for an edge that is to be ignored. */
@@ -45,7 +45,7 @@ const NOT_VISITED = 0;
 const COMPLETE = 2 ** 31 - 1;
 
 /** Yields whenever `pace` says that a pause is due, so that the caller can react to Ctrl-C. */
-export function* componentsIn(graph: Digraph, pace: Pace): Pausing<Components> {
+export function* componentsIn(graph: Digraph, pace: PauseCounter): PausableWork<Components> {
   const { size } = graph;
   /** For each node, its position in the order of visits, from 1. */
   const indexes = new Int32Array(size);
@@ -117,6 +117,6 @@ export function componentsOf(
     degree: (node) => (successors[node] as number[]).length,
     successor: (node, edge) => (successors[node] as number[])[edge] as number,
   };
-  const components = runToCompletion(componentsIn(graph, new Pace()));
+  const components = runToCompletion(componentsIn(graph, new PauseCounter()));
   return Array.from(components, (members) => [...members]).filter((members) => members.every(isIn));
 }

@@ -3,13 +3,19 @@
  * open states. It can be fair there unless some owed action is enabled in every state of the component and always leads out of it. The
  * counterexample is a lasso: a path to the component (the *stem*), and a loop through it.
  */
-import { cached } from '../state/interner.ts';
+import { getOrCompute } from '../state/interner.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { isOfSecondHead } from '../successors/action.ts';
 import { includesTypes, NO_MESSAGE_TYPES } from '../successors/message-types.ts';
 import type { ActionLabel, StepObservation, Successor } from '../successors/successors.ts';
 import { componentsOf } from './components.ts';
-import { COORDINATOR_STARTS, type Fairness, isCoveredByAssumptions, isOwed, mayRepeatForEver } from './fairness.ts';
+import {
+  COORDINATOR_STARTS,
+  type Fairness,
+  isCoveredByAssumptions,
+  isRequiredByFairness,
+  mayRepeatForEver,
+} from './fairness.ts';
 import { type Edge, edgesFrom, type Graph, stepsTo } from './graph.ts';
 
 export interface Lasso {
@@ -61,7 +67,7 @@ function starvesAnAction(graph: Graph, component: Component, fairness: Fairness,
     const owedHere = new Set<string>();
     for (const { step, to } of edgesFrom(graph, node)) {
       if (!isCoveredByAssumptions(step, fairness, isA7InForce)) continue;
-      if (isOwed(step, fairness)) owedHere.add(keyOfAction(step));
+      if (isRequiredByFairness(step, fairness)) owedHere.add(keyOfAction(step));
       if (members.has(to) && mayRepeatForEver(step, fairness)) innerSteps.push(step);
     }
     alwaysOwed = alwaysOwed?.filter((action) => owedHere.has(action)) ?? [...owedHere];
@@ -93,7 +99,7 @@ function nodesAfterPromiseOrDecision(graph: Graph): Uint8Array {
   const knownAnswers = new Map<number, boolean>();
   const isPromiseOrDecision = ({ id, child }: StepObservation): boolean => {
     if (child !== null && kinds?.[child]?.group === 'optional') return false;
-    return cached(knownAnswers, id, () => {
+    return getOrCompute(knownAnswers, id, () => {
       const observation = observer?.observation(id, 0, undefined, 0);
       // A `readOnly` child has nothing to post, so its vote is no promise.
       if (observation?.type === 'prepared') return observation.readOnly !== true;

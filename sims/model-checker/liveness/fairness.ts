@@ -26,7 +26,7 @@ export interface Fairness {
   readonly coordinatorKeepsDecision?: true;
 }
 
-export const FAIR: Fairness = { A5: true, A6: true, A7: true };
+export const ALL_FAIRNESS_ASSUMPTIONS: Fairness = { A5: true, A6: true, A7: true };
 
 export const COORDINATOR_STARTS = 'the coordinator starts';
 const LOG_RETURNS = 'the log is reachable again';
@@ -35,7 +35,7 @@ const LOG_RETURNS = 'the log is reachable again';
  * These actions are owed only under A7, as long as a log keeps the decision. The names must equal those of the assembly's spontaneous events.
  * The suffix `, second` marks the same event at a second coordinator.
  */
-export const OWED_BY_A7: ReadonlySet<string> = new Set([
+export const COORDINATOR_START_ACTIONS: ReadonlySet<string> = new Set([
   COORDINATOR_STARTS,
   'the coordinator starts, second',
   'the coordinator restarts',
@@ -56,11 +56,11 @@ export function mayRepeatForEver(step: Successor, fairness: Fairness): boolean {
 /** Whether the assumptions say anything about the step's action. `isA7InForce` says that A7 is assumed and has not expired. */
 export function isCoveredByAssumptions(step: Successor, fairness: Fairness, isA7InForce: boolean): boolean {
   const mustCoordinatorRun = isA7InForce || (fairness.A6 && fairness.coordinatorKeepsDecision === true);
-  if (OWED_BY_A7.has(step.name) && !mustCoordinatorRun) return false;
+  if (COORDINATOR_START_ACTIONS.has(step.name) && !mustCoordinatorRun) return false;
   if (step.name === LOG_RETURNS && !fairness.A6) return false;
   return remainsPossible(step, fairness);
 }
 
 /** Whether an action that the assumptions cover is owed. */
-export const isOwed = ({ delivers }: Successor, { owesNoMessage }: Fairness): boolean =>
+export const isRequiredByFairness = ({ delivers }: Successor, { owesNoMessage }: Fairness): boolean =>
   owesNoMessage !== true || delivers === NO_MESSAGE_TYPES;

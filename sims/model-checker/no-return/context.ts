@@ -3,14 +3,14 @@
  * `PropertySet` has one bit for each property.
  */
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import type { Searchable } from '../assembly.ts';
+import type { ModelWithinBounds } from '../assembly.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import type { Successor } from '../successors/successors.ts';
 
 export interface ExplorationContext {
   readonly space: StateSpace;
   /** Returns the name of the child with an index. */
-  readonly nameOf: Searchable['nameOf'];
+  readonly nameOf: ModelWithinBounds['nameOf'];
   /** The properties that the draft claims. A good end violates none of them. */
   readonly required: PropertySet;
   /** Whether a step is a fault although it uses no budget, such as a lost answer or a sink's refusal. */

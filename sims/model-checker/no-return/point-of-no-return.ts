@@ -3,9 +3,9 @@
  * step after which no good end can be reached. This file finds that step, and the steps that would have avoided it.
  */
 import type { Observation } from '../../../model/observation.ts';
-import { eventWords } from '../../../properties/event-words.ts';
-import type { NoReturn } from '../../run/timeline/no-return.ts';
-import { stepWords } from '../counterexamples/step-words.ts';
+import { phraseOfObservation } from '../../../properties/event-words.ts';
+import type { PointOfNoReturn } from '../../run/timeline/no-return.ts';
+import { stepSentence } from '../counterexamples/step-words.ts';
 import { keyOfVector, type StateVector } from '../state/state-vector.ts';
 import { type Successor, Successors } from '../successors/successors.ts';
 import type { ExplorationContext } from './context.ts';
@@ -25,7 +25,7 @@ interface Searches {
   readonly goodEnds: GoodEnds;
 }
 
-const OVER_BUDGET: NoReturn = { unknown: 'it would take too long to find it' };
+const OVER_BUDGET: PointOfNoReturn = { unknown: 'it would take too long to find it' };
 
 /**
  * Finds the point for a simulated run. `trace` goes up to the run's violation, and lacks the observations that the model checker cannot make.
@@ -35,13 +35,13 @@ export function noReturnOfTrace(
   context: ExplorationContext,
   trace: readonly Observation[],
   budgets: StepBudgets,
-): NoReturn {
+): PointOfNoReturn {
   const successors = new Successors(context.space);
   const match = matchTrace(context, successors, trace, budgets.forMatching);
   if (match === undefined) return OVER_BUDGET;
   const unmatched = trace[match.matched];
   if (unmatched !== undefined) {
-    const event = `${unmatched.party}: ${eventWords(unmatched)}`;
+    const event = `${unmatched.party}: ${phraseOfObservation(unmatched)}`;
     return { unknown: `an exploration of this act alone, without a clock, does not show "${event}" there` };
   }
   const goodEnds = new GoodEnds(context, successors, budgets.forGoodEnds);
@@ -53,7 +53,7 @@ export function noReturnOfSteps(
   steps: readonly MatchedStep[],
   trace: readonly Observation[],
   searches: Searches,
-): NoReturn {
+): PointOfNoReturn {
   const { goodEnds } = searches;
   for (const [index, { step, before, traceIndex }] of steps.entries()) {
     const isReachableBefore = goodEnds.isReachableFrom(before);
@@ -65,7 +65,7 @@ export function noReturnOfSteps(
     if (isReachableAfter) continue;
     // A step without observations is reported at the next observation, or at the last one.
     const { seq } = trace[Math.min(traceIndex, trace.length - 1)] as Observation;
-    const alternatives = alternativesTo(step, before, searches).map((other) => stepWords(searches.context, other));
+    const alternatives = alternativesTo(step, before, searches).map((other) => stepSentence(searches.context, other));
     return { seq, instead: [...new Set(alternatives)] };
   }
   return { unknown: 'there is none: a good end could still be reached when the run ended' };
@@ -77,10 +77,10 @@ export function noReturnOfSteps(
  */
 function alternativesTo(fatal: Successor, start: StateVector, searches: Searches): readonly Successor[] {
   const { context, successors, goodEnds } = searches;
-  const fatalWords = stepWords(context, fatal);
+  const fatalWords = stepSentence(context, fatal);
   // Another outcome of the same action has other words, and counts as another step.
   const isFatal = (step: Successor) =>
-    step.name === fatal.name && step.child === fatal.child && stepWords(context, step) === fatalWords;
+    step.name === fatal.name && step.child === fatal.child && stepSentence(context, step) === fatalWords;
   const keepsGoodEnd = (step: Successor) => goodEnds.isReachableAfter(step) === true;
   const goodStepsFrom = (state: StateVector) =>
     successors.of(state).filter((step) => !isFatal(step) && goodEnds.mayTake(step) && keepsGoodEnd(step));

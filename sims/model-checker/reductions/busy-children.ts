@@ -45,7 +45,10 @@ function portableKeyOfLocal({ locals, machines }: StateSpace, localId: number): 
   ]);
 }
 
-function restingStates(space: StateSpace, { usualCourses }: BusyChildrenBound): ReadonlySet<string> {
+function restingStates(
+  space: StateSpace,
+  { faultFreeSchedules: usualCourses }: BusyChildrenBound,
+): ReadonlySet<string> {
   const globalId = globalIdIn(space.initial);
   const orders = ordersOf(space.machines);
   const resting = new Set(localIdsIn(space.initial));
@@ -62,8 +65,8 @@ function restingStates(space: StateSpace, { usualCourses }: BusyChildrenBound): 
 
 /** Returns all orders that the head or the operator can give. One order may reach every child, and must not make all of them busy. */
 function ordersOf({ head, operator, leg, followUps }: Machines): readonly FollowUp[] {
-  // `closed` computes every row of a table. The third element of a row has its outputs, and the output `tell` gives an order.
-  const rows = [head, operator].flatMap((table) => table?.closed().rows ?? []);
+  // `toCompleteTable` computes every row of a table. The third element of a row has its outputs, and the output `tell` gives an order.
+  const rows = [head, operator].flatMap((table) => table?.toCompleteTable().rows ?? []);
   const outputs = rows.flatMap(([, , outputsOfRow]) => outputsOfRow);
   const orders = new Set(outputs.flatMap((output) => (output.type === 'tell' ? [output.order] : [])));
   return [...orders].map((order) => followUps.order(0, leg.event({ type: order })));

@@ -8,7 +8,7 @@
  */
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
 import type { MonitorMemories } from '../observer.ts';
-import { grown } from '../state/int-arrays.ts';
+import { grownIntArray } from '../state/int-arrays.ts';
 import { keyOfGlobalState, keyOfLocalState } from '../state/state.ts';
 import { emptyVector, FIRST_CHILD_FIELD, GLOBAL_FIELD, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
@@ -53,7 +53,7 @@ export class CoveredStates {
   }
 
   /** Returns false if the state is covered. Otherwise the caller must expand the state, which from now on covers others. */
-  admit(state: StateVector): boolean {
+  shouldExpand(state: StateVector): boolean {
     this.splitNewGlobalsAndLocals();
     this.split(state);
     for (const half of this.machines) this.machineVectorIds.add(half);
@@ -160,7 +160,7 @@ class VectorLists {
   add(list: number, vector: Int32Array): void {
     const entry = this.used;
     this.used += 1 + vector.length;
-    if (this.used > this.data.length) this.data = grown(this.data, this.used);
+    if (this.used > this.data.length) this.data = grownIntArray(this.data, this.used);
     this.data[entry] = this.first(list);
     this.data.set(vector, entry + 1);
     this.firstEntries[list] = entry;

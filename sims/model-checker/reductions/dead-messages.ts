@@ -8,7 +8,7 @@
  */
 import type { CompositeMessage } from '../../../model/outputs.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { type Assembly, isEdited } from '../assembly.ts';
+import { type Assembly, isMachineEditedByDraft } from '../assembly.ts';
 import { type Channel, type MessageSet, NO_MESSAGES, withoutMessages } from '../state/channel.ts';
 import type { GlobalState, LocalState } from '../state/state.ts';
 import type { Machines } from '../successors/machines.ts';
@@ -129,14 +129,14 @@ function crashTestOf(assembly: Assembly): (global: GlobalState) => boolean {
   const index = budgets.findIndex(([name]) => name === crash?.budget);
   const limit = budgets[index]?.[1];
   // An edited head may give its legs the order CRASH at any time.
-  if (limit === undefined || isEdited(assembly, 'head')) return () => true;
+  if (limit === undefined || isMachineEditedByDraft(assembly, 'head')) return () => true;
   return ({ budgetsUsed }) => (budgetsUsed[index] as number) < limit;
 }
 
 /** Returns the types of the events that a child never gets in this assembly. `spontaneous` lists the events that no party sends, such as faults. */
 function impossibleChildEvents(assembly: Assembly): readonly string[] {
   // An edited leg or operator may send anything.
-  if (isEdited(assembly, 'leg') || isEdited(assembly, 'operator')) return [];
+  if (isMachineEditedByDraft(assembly, 'leg') || isMachineEditedByDraft(assembly, 'operator')) return [];
   const possible = [
     ...assembly.spontaneous.flatMap(({ at, event }) => (at === 'child' && event !== undefined ? [event.type] : [])),
     ...(assembly.addedMessages ?? []),

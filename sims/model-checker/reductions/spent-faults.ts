@@ -25,7 +25,7 @@ export class SpentFaults {
   }
 
   /** Returns false if the state can be skipped. Otherwise the caller must expand the state. */
-  admit(state: StateVector): boolean {
+  shouldExpand(state: StateVector): boolean {
     const { globals } = this.space;
     const globalId = globalIdIn(state);
     const global = globals.get(globalId);

@@ -4,7 +4,7 @@
  * state that it reads. An `IntMap` maps three integers to one, and gives `ABSENT` for a key that it lacks.
  */
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { grown } from '../state/int-arrays.ts';
+import { grownIntArray } from '../state/int-arrays.ts';
 import type { FollowUp } from '../successors/follow-ups.ts';
 import type { Guard } from '../successors/guard.ts';
 import type { StateSpace } from '../successors/state-space.ts';
@@ -77,7 +77,7 @@ export class CompoundTable {
     const step = space.afterFollowUp(followUp, globalId, localId);
     if (step === undefined) return NOT_A_RECIPIENT;
     this.used += RESULT_SIZE;
-    if (this.used > this.results.length) this.results = grown(this.results, this.used);
+    if (this.used > this.results.length) this.results = grownIntArray(this.results, this.used);
     this.results[result + GLOBAL_ID] = space.globalIdAfter(step);
     this.results[result + LOCAL_ID] = space.localIdAfter(step);
     this.results[result + SUMMARY] = this.summaries.idOf(step);

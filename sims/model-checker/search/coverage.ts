@@ -11,8 +11,8 @@ export function coverageOf(machines: Machines, taken: ReadonlySet<TransitionId>)
     if (searched === undefined || source === undefined) return [];
     const takenRows = [...taken].filter((id) => roleOfTransition(id) === role).map(rowOfTransition);
     const complete = new MachineTable(source);
-    // `close` computes every row of the table, including those that the search has never needed.
-    complete.close();
+    // `computeAllRows` computes every row of the table, including those that the search has never needed.
+    complete.computeAllRows();
     return [compareTables(searched, takenRows, complete)];
   });
 }

@@ -9,12 +9,12 @@ import { MachineRefused } from '../../../model/machine/table.ts';
 import { sortChildren } from '../reductions/symmetry.ts';
 import { areEqual, copyInto } from '../state/int-arrays.ts';
 import { emptyVector, FIRST_CHILD_FIELD, GLOBAL_FIELD, globalIdIn, type StateVector } from '../state/state-vector.ts';
-import { endFieldOf, type FollowUp } from '../successors/follow-ups.ts';
+import { type FollowUp, fieldAfterLastRecipient } from '../successors/follow-ups.ts';
 import { guardHolds, NO_GUARD } from '../successors/guard.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { MAX_TRIGGERS_PER_STEP } from '../successors/triggers.ts';
 import { CompoundTable, NOT_A_RECIPIENT } from './compound-table.ts';
-import { EMPTY_TALLY, type StepFindings, type Tally } from './findings.ts';
+import { type CompoundStepTotals, EMPTY_STEP_TOTALS, type StepFindings } from './findings.ts';
 import { NO_STATE } from './frontier.ts';
 import type { StateSearchOptions } from './options.ts';
 import {
@@ -98,7 +98,7 @@ export class Expansion {
         copyInto(state, next);
         next[GLOBAL_FIELD] = nextGlobal;
         if (field !== GLOBAL_FIELD) next[field] = nextLocal;
-        this.continueCompound(next, steps.followUpsOf(entry), findings.addPart(EMPTY_TALLY, summary), 0);
+        this.continueCompound(next, steps.followUpsOf(entry), findings.addPart(EMPTY_STEP_TOTALS, summary), 0);
         continue;
       }
       edges++;
@@ -120,7 +120,7 @@ export class Expansion {
   private continueCompound(
     next: StateVector,
     followUps: readonly FollowUp[],
-    before: Tally,
+    before: CompoundStepTotals,
     triggersSoFar: number,
   ): void {
     const { space } = this;
@@ -145,12 +145,16 @@ export class Expansion {
     }
   }
 
-  private applyFollowUps(next: StateVector, followUps: readonly FollowUp[], before: Tally): Tally {
+  private applyFollowUps(
+    next: StateVector,
+    followUps: readonly FollowUp[],
+    before: CompoundStepTotals,
+  ): CompoundStepTotals {
     const { compounds } = this;
     let totals = before;
     for (let index = 0; index < followUps.length; index++) {
       const followUp = followUps[index] as FollowUp;
-      for (let field = FIRST_CHILD_FIELD, end = endFieldOf(followUp, next); field < end; field++) {
+      for (let field = FIRST_CHILD_FIELD, end = fieldAfterLastRecipient(followUp, next); field < end; field++) {
         const result = compounds.resultOf(followUp, globalIdIn(next), next[field] as number);
         if (result === NOT_A_RECIPIENT) continue;
         next[GLOBAL_FIELD] = compounds.globalIdOf(result);
@@ -161,7 +165,7 @@ export class Expansion {
     return totals;
   }
 
-  private endCompound(next: StateVector, totals: Tally): void {
+  private endCompound(next: StateVector, totals: CompoundStepTotals): void {
     this.findings.recordCompoundStep(totals, this.number, this.distance);
     if (this.symmetry) sortChildren(next);
     this.edges++;

@@ -9,13 +9,13 @@ import type { StepSummaries, StepSummary, SummaryId } from './step-summaries.ts'
 import type { StateNumber } from './visited-states.ts';
 
 /** What the parts of a compound step add up to so far. Lengths are in registry steps, from the beginning of the step. */
-export interface Tally {
+export interface CompoundStepTotals {
   readonly length: number;
   /** By the index of a violated property, the length up to its violation. */
   readonly violations: ReadonlyMap<number, number>;
 }
 
-export const EMPTY_TALLY: Tally = { length: 0, violations: new Map() };
+export const EMPTY_STEP_TOTALS: CompoundStepTotals = { length: 0, violations: new Map() };
 
 export class StepFindings {
   /** These two sets have one bit for each property. A property is `unjudged` if some step allows both verdicts. */
@@ -56,7 +56,7 @@ export class StepFindings {
   }
 
   /** Adds one part to a compound step. Its violations wait in the totals until the step has ended. */
-  addPart(totals: Tally, id: SummaryId): Tally {
+  addPart(totals: CompoundStepTotals, id: SummaryId): CompoundStepTotals {
     if (!this.countsLengths && this.isRecorded(id)) return totals;
     const summary = this.summaries.get(id);
     const length = totals.length + summary.length;
@@ -71,7 +71,7 @@ export class StepFindings {
     return { length, violations };
   }
 
-  recordCompoundStep({ violations }: Tally, from: StateNumber, distance: number): void {
+  recordCompoundStep({ violations }: CompoundStepTotals, from: StateNumber, distance: number): void {
     if (violations.size === 0) return;
     for (const [property, length] of violations) this.recordViolation(property, from, distance + length);
   }

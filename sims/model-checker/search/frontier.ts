@@ -5,7 +5,7 @@
  * A frontier hands out its states level by level. New states arrive in batches, so the search flushes its batch at the end
  * of a level, and only then asks whether there is another level.
  */
-import { grown } from '../state/int-arrays.ts';
+import { grownIntArray } from '../state/int-arrays.ts';
 import type { SearchOrder } from './options.ts';
 
 export const NO_STATE = -1;
@@ -197,4 +197,4 @@ class ShortestFirst implements Frontier {
 }
 
 const withRoomFor = (data: Int32Array<ArrayBuffer>, index: number): Int32Array<ArrayBuffer> =>
-  index < data.length ? data : grown(data, Math.max(1024, index + 1));
+  index < data.length ? data : grownIntArray(data, Math.max(1024, index + 1));

@@ -3,7 +3,7 @@ import type { StateVector } from '../state/state-vector.ts';
 import type { TransitionId } from '../successors/transition-id.ts';
 
 export interface StateSearchResult {
-  readonly ended: Ended;
+  readonly ended: SearchEndReason;
   /** Whether the search has used symmetry. */
   readonly symmetry: boolean;
   readonly states: number;
@@ -33,7 +33,7 @@ export interface StateSearchResult {
  * - `states`, `memory`: it has reached that limit.
  * - `interrupted`: its caller has stopped it.
  */
-export type Ended = 'complete' | 'found' | 'violated' | 'states' | 'memory' | 'interrupted';
+export type SearchEndReason = 'complete' | 'found' | 'violated' | 'states' | 'memory' | 'interrupted';
 
 export interface SearchViolation {
   /** The id of the property. */

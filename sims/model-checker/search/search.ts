@@ -7,7 +7,7 @@ import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
 import { coveredStatesOf } from '../reductions/covered-states.ts';
 import { SpentFaults } from '../reductions/spent-faults.ts';
 import { representativeOf, usesSymmetry } from '../reductions/symmetry.ts';
-import { runToCompletion, type Slices } from '../slices.ts';
+import { type InterruptibleWork, runToCompletion } from '../slices.ts';
 import { hasFact } from '../state/facts.ts';
 import { emptyVector, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
@@ -15,7 +15,7 @@ import { Expansion } from './expansion.ts';
 import { StepFindings } from './findings.ts';
 import { BreadthFirst, frontierFor, NO_STATE } from './frontier.ts';
 import type { StateSearchOptions } from './options.ts';
-import type { Ended, SearchViolation, StateSearchResult } from './result.ts';
+import type { SearchEndReason, SearchViolation, StateSearchResult } from './result.ts';
 import { StepSummaries } from './step-summaries.ts';
 import { type StateNumber, VisitedStates } from './visited-states.ts';
 
@@ -23,10 +23,10 @@ const STATES_BETWEEN_REPORTS = 1 << 14;
 
 /** Searches to the end, without reports of progress. */
 export const explore = (space: StateSpace, options: StateSearchOptions): StateSearchResult =>
-  runToCompletion(exploring(space, options));
+  runToCompletion(searchingStates(space, options));
 
 /** Yields its progress now and then. A caller that sends `true` back interrupts the search, and gets what was found so far. */
-export function* exploring(space: StateSpace, asked: StateSearchOptions): Slices<StateSearchResult> {
+export function* searchingStates(space: StateSpace, asked: StateSearchOptions): InterruptibleWork<StateSearchResult> {
   const options = { ...asked, symmetry: usesSymmetry(space.assembly, asked.symmetry) };
   const { symmetry, until, stopIfViolated, statesIfViolatedElsewhere = Infinity } = options;
   const properties = space.assembly.observer?.properties ?? [];
@@ -54,7 +54,7 @@ export function* exploring(space: StateSpace, asked: StateSearchOptions): Slices
 
   visited.addInitial(symmetry ? representativeOf(space.initial) : space.initial);
   const state = emptyVector(space.assembly.children);
-  let ended: Ended | undefined;
+  let ended: SearchEndReason | undefined;
   let expanded = 0;
   while (ended === undefined) {
     const number = frontier.take();
@@ -68,7 +68,8 @@ export function* exploring(space: StateSpace, asked: StateSearchOptions): Slices
     }
     visited.read(number, state);
     // Each `shouldExpand` belongs to a reduction, and returns false if an expanded state makes this one redundant.
-    const isSkipped = isBeyondBound(state) || spent?.admit(state) === false || covered?.admit(state) === false;
+    const isSkipped =
+      isBeyondBound(state) || spent?.shouldExpand(state) === false || covered?.shouldExpand(state) === false;
     if (!isSkipped) expansion.expand(number, state, frontier.currentDistance);
     expanded++;
     if (visited.size > options.mostStates) ended = 'states';

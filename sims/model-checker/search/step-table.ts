@@ -7,7 +7,7 @@
  * offsets into that array. This file owns their format, and the functions below read it.
  */
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { grown } from '../state/int-arrays.ts';
+import { grownIntArray } from '../state/int-arrays.ts';
 import { Interner } from '../state/interner.ts';
 import { type FollowUp, keyOfFollowUps } from '../successors/follow-ups.ts';
 import { type Guard, NO_GUARD } from '../successors/guard.ts';
@@ -152,7 +152,7 @@ export class StepTable {
   private reserve(count: number): number {
     const offset = this.used;
     this.used += count;
-    if (this.used > this.data.length) this.data = grown(this.data, this.used);
+    if (this.used > this.data.length) this.data = grownIntArray(this.data, this.used);
     return offset;
   }
 }

@@ -5,7 +5,7 @@
  * The store is much faster if it looks up many states at once. So a successor first waits in a batch. When the batch is
  * flushed, the states in it that are new get their numbers and go to the frontier.
  */
-import { grown } from '../state/int-arrays.ts';
+import { grownIntArray } from '../state/int-arrays.ts';
 import { Layout, UNPACKED, type Widths, widthsFor } from '../state/layout.ts';
 import { StateStore } from '../state/state-store.ts';
 import { emptyVector, FIRST_CHILD_FIELD, GLOBAL_FIELD, type StateVector } from '../state/state-vector.ts';
@@ -135,7 +135,7 @@ export class VisitedStates {
     let nextNewNumber = store.size;
     store.insertAll(this.batch, batchCount, batchNumbers);
     this.batchCount = 0;
-    if (store.size > this.parents.length) this.parents = grown(this.parents, store.size);
+    if (store.size > this.parents.length) this.parents = grownIntArray(this.parents, store.size);
     for (let index = 0; index < batchCount; index++) {
       const number = batchNumbers[index] as StateNumber;
       if (number === nextNewNumber) {

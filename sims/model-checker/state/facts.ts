@@ -6,9 +6,9 @@
  * the tests that it passes. "All pass", "some pass" and "none passes" then follow from the AND and the OR of these sets.
  * Only a count such as "at least two of three" has to count children.
  */
-import type { Group } from '../../../model/outputs.ts';
+import type { ChildGroup } from '../../../model/outputs.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import type { Count, Fact } from '../assembly.ts';
+import type { Fact, TaggedChildCount } from '../assembly.ts';
 import { indexOfBit } from './int-arrays.ts';
 import { FIRST_CHILD_FIELD, type StateVector } from './state-vector.ts';
 
@@ -23,7 +23,7 @@ export const hasFact = (facts: FactSet, fact: number): boolean => (facts & (1 <<
 /** A child of one of the groups `over` passes the test if it has one of the tags. */
 interface ChildTest {
   readonly tags: readonly string[];
-  readonly over: readonly Group[] | undefined;
+  readonly over: readonly ChildGroup[] | undefined;
   /** Whether the children of other groups pass. They do where all must pass, so that they cannot spoil the AND. */
   readonly othersPass: boolean;
 }
@@ -53,7 +53,7 @@ export class Facts {
   private readonly knownResults = new IntMap();
 
   /** `groups` has the group of each child of one composite. */
-  constructor(facts: readonly Fact[], groups: readonly Group[]) {
+  constructor(facts: readonly Fact[], groups: readonly ChildGroup[]) {
     if (facts.length > MAX_BITS) throw new RangeError(`more than ${MAX_BITS} facts`);
     this.names = facts.map(({ name }) => name);
     this.compiled = facts.map(({ counts }) => this.compile(counts, groups));
@@ -67,7 +67,7 @@ export class Facts {
   }
 
   /** Summarizes one child. `group` is undefined for a child of another composite, which no fact counts. */
-  testsPassedBy(hasTag: (tag: string) => boolean, group: Group | undefined): TestSet {
+  testsPassedBy(hasTag: (tag: string) => boolean, group: ChildGroup | undefined): TestSet {
     return this.tests.reduce((passed, { tags, over, othersPass }, index) => {
       const isCounted = group !== undefined && (over === undefined || over.includes(group));
       const passes = isCounted ? tags.some(hasTag) : othersPass;
@@ -107,7 +107,7 @@ export class Facts {
   }
 
   /** A count holds if between `from` and `to` children of the groups `over` have one of the `tags`. */
-  private compile(counts: readonly Count[], groups: readonly Group[]): CompiledFact {
+  private compile(counts: readonly TaggedChildCount[], groups: readonly ChildGroup[]): CompiledFact {
     let [passedByAll, passedBySome, passedByNone] = [0, 0, 0];
     const ranges: Range[] = [];
     for (const { tags, from, to, over } of counts) {

@@ -1,7 +1,7 @@
 /** The model checker keeps its large tables in typed arrays. These functions grow, copy and compare such arrays, and read their bits. */
 
 /** Returns a longer copy. It grows by only half, so that little memory is unused. */
-export function grown(data: Int32Array, minimumLength: number): Int32Array<ArrayBuffer> {
+export function grownIntArray(data: Int32Array, minimumLength: number): Int32Array<ArrayBuffer> {
   const longer = new Int32Array(Math.max(minimumLength, Math.ceil(data.length * 1.5)));
   longer.set(data);
   return longer;

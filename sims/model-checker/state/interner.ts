@@ -45,7 +45,7 @@ export class Interner<Value> {
 }
 
 /** Returns the value of a key from the cache, and computes it if it is not there yet. */
-export function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
+export function getOrCompute<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
   const known = cache.get(key);
   if (known !== undefined) return known;
   const value = compute();

@@ -7,7 +7,7 @@
  * - States are inserted in batches. All slots of a batch are read once beforehand, so that these reads overlap.
  * - Most duplicates follow soon after the original, so a small cache of recent states is checked before the table.
  */
-import { grown } from './int-arrays.ts';
+import { grownIntArray } from './int-arrays.ts';
 
 /** The table doubles when more than this share of its slots is used. */
 const MAX_LOAD = 0.7;
@@ -106,7 +106,7 @@ export class StateStore {
     }
     const number = this.size++;
     const end = number * words;
-    if (end + words > this.data.length) this.data = grown(this.data, end + words);
+    if (end + words > this.data.length) this.data = grownIntArray(this.data, end + words);
     const { data } = this;
     for (let word = 0; word < words; word++) {
       const value = states[from + word] as number;

@@ -5,7 +5,7 @@
 import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
 import type { LogAccess } from '../../../model/outputs.ts';
-import type { Spontaneous } from '../assembly.ts';
+import type { SpontaneousEvent } from '../assembly.ts';
 import type { ObservedParty } from '../observer.ts';
 import type { PendingAccess, PendingAccessId } from '../state/state.ts';
 import type { Machines } from './machines.ts';
@@ -31,8 +31,11 @@ export const plainAction = (name: string, results: readonly PartialStep[], isFau
 });
 
 /** `head` is the coordinator to which the event happens, if it happens to one. */
-export const spontaneousAction = ({ name, budget }: Spontaneous, results: readonly PartialStep[], head = 0): Action =>
-  plainAction(head === 0 ? name : `${name}, second`, results, budget !== undefined);
+export const spontaneousAction = (
+  { name, budget }: SpontaneousEvent,
+  results: readonly PartialStep[],
+  head = 0,
+): Action => plainAction(head === 0 ? name : `${name}, second`, results, budget !== undefined);
 
 /**
  * These words name the next step of an access in each stage. In the stage `client`, a machine at the caller is turning the access into calls of a

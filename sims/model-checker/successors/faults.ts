@@ -2,24 +2,24 @@
  * This file does the engine's part of a spontaneous event, before any machine reacts to it. It charges the event to its
  * budget, so that a fault can happen only so often on one path, and it applies effects such as a crash or an outage.
  */
-import type { Spontaneous } from '../assembly.ts';
+import type { SpontaneousEvent } from '../assembly.ts';
 import { ABOUT_CHILD, ABOUT_COMPOSITE, headOfParty, type ObservedParty } from '../observer.ts';
 import { NO_TIMERS } from '../state/timers.ts';
-import { guardThat } from './guard.ts';
+import { guardRequiringFact } from './guard.ts';
 import type { Machines } from './machines.ts';
 import {
-  changed,
   type PartialStep,
   withCompositeState,
   withGlobal,
   withHead,
   withLocal,
   withParty,
+  withStepFields,
 } from './partial-step.ts';
 import type { Reactions } from './reactions.ts';
 
 /** Checks and charges the budgets of an assembly. The global state counts how much of each budget is used. */
-export class Budgets {
+export class FaultBudgets {
   private readonly machines: Machines;
   private readonly names: readonly string[];
 
@@ -32,9 +32,10 @@ export class Budgets {
    * Charges the event's budget, and returns undefined if that budget is used up. If the event needs a fact (`when`), the step gets a guard, so
    * that it is enabled only in the states where the fact holds.
    */
-  admit(step: PartialStep, { budget, when }: Spontaneous): PartialStep | undefined {
-    const guard = when === undefined ? undefined : guardThat(this.machines.facts.indexOf(when), step.composite);
-    const guarded = guard === undefined ? step : changed(step, { guard });
+  chargeAndGuard(step: PartialStep, { budget, when }: SpontaneousEvent): PartialStep | undefined {
+    const guard =
+      when === undefined ? undefined : guardRequiringFact(this.machines.facts.indexOf(when), step.composite);
+    const guarded = guard === undefined ? step : withStepFields(step, { guard });
     return budget === undefined ? guarded : this.charge(guarded, budget);
   }
 
@@ -50,10 +51,10 @@ export class Budgets {
 }
 
 /** Applies the `effect` of a spontaneous event. Only a start, a crash and a restart depend on `party`. */
-export function applyEffect(
+export function applySpontaneousEffect(
   { monitoring, logAccesses }: Reactions,
   step: PartialStep,
-  { effect }: Spontaneous,
+  { effect }: SpontaneousEvent,
   party: ObservedParty = 'head',
 ): PartialStep {
   if (effect === undefined) return step;

@@ -55,7 +55,7 @@ export class FollowUps {
  * A follow-up is offered to the children from `FIRST_CHILD_FIELD` up to, but not including, this field. An observation is
  * about no child and must be applied exactly once, so it is offered only to the first child.
  */
-export const endFieldOf = ({ kind }: FollowUp, state: StateVector): number =>
+export const fieldAfterLastRecipient = ({ kind }: FollowUp, state: StateVector): number =>
   kind === 'observation' ? FIRST_CHILD_FIELD + 1 : state.length;
 
 /** The key by which a list of follow-ups is interned. */

@@ -15,9 +15,9 @@ const FACT_BITS = 5;
 const FACT_MASK = (1 << FACT_BITS) - 1;
 
 /** Returns the guard that a fact holds for the children of a composite. `fact` is an index in `Assembly.facts`. */
-export const guardThat = (fact: number, composite: number): Guard => ((composite << FACT_BITS) | fact) + 1;
+export const guardRequiringFact = (fact: number, composite: number): Guard => ((composite << FACT_BITS) | fact) + 1;
 
-export const negated = (guard: Guard): Guard => 0 - guard;
+export const negatedGuard = (guard: Guard): Guard => 0 - guard;
 
 const factOfGuard = (guard: Guard): number => (Math.abs(guard) - 1) & FACT_MASK;
 const compositeOfGuard = (guard: Guard): number => (Math.abs(guard) - 1) >> FACT_BITS;

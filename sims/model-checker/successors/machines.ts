@@ -4,11 +4,11 @@
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';
-import type { CompositeMessage, Group, Output } from '../../../model/outputs.ts';
+import type { ChildGroup, CompositeMessage, Output } from '../../../model/outputs.ts';
 import type { Assembly, ChildKind } from '../assembly.ts';
 import { Channel } from '../state/channel.ts';
 import { Facts } from '../state/facts.ts';
-import { cached, Interner } from '../state/interner.ts';
+import { getOrCompute, Interner } from '../state/interner.ts';
 import { type GlobalState, keyOfPendingAccess, type LocalState, type PendingAccess } from '../state/state.ts';
 import { type TimerSet, withoutTimer, withTimer } from '../state/timers.ts';
 import { FollowUps } from './follow-ups.ts';
@@ -77,13 +77,13 @@ export class Machines {
     return this.compositeCount === 1 ? 0 : head;
   }
 
-  groupOf({ kind }: LocalState): Group {
+  groupOf({ kind }: LocalState): ChildGroup {
     return (this.kinds[kind] ?? DEFAULT_KIND).group;
   }
 
   /** Returns the events that a message may arrive as at a child. Equal arguments give the same objects. */
   eventsAtChild(message: CompositeMessage, kind: number, isRevoked: boolean): readonly EventObject[] {
-    const byKind = cached(isRevoked ? this.eventsIfRevoked : this.eventsIfValid, message, () => []);
+    const byKind = getOrCompute(isRevoked ? this.eventsIfRevoked : this.eventsIfValid, message, () => []);
     byKind[kind] ??= this.assembly.eventsAtChild(message, this.kinds[kind] as ChildKind, isRevoked);
     return byKind[kind];
   }

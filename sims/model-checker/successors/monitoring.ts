@@ -18,13 +18,13 @@ import {
 } from '../observer.ts';
 import type { Machines } from './machines.ts';
 import {
-  changed,
   compositeStateOf,
-  inComposite,
   type PartialStep,
   withCompositeState,
+  withCurrentComposite,
   withFollowUp,
   withLocal,
+  withStepFields,
 } from './partial-step.ts';
 
 /** The observer asks which head an observation belongs to. An observation of a child or of the log counts as the first head's. */
@@ -58,7 +58,7 @@ export class Monitoring {
     const observations = [...step.observations, { id: observed, isAboutChild, composite }];
     const isFirstViolation = result.violated !== NO_PROPERTIES && step.violated === NO_PROPERTIES;
     // A counterexample ends at its violation, and a decision that is sent there counts as a step although it never arrives.
-    return changed(advanced, {
+    return withStepFields(advanced, {
       exercised: step.exercised | result.exercised,
       violated: step.violated | result.violated,
       unjudged: step.unjudged | result.unjudged,
@@ -91,8 +91,8 @@ export class Monitoring {
     const id = this.observer?.emitted(source, FIRST_HEAD, body, ABOUT_COMPOSITE);
     let recorded = step;
     for (let composite = 0; composite < this.machines.compositeCount; composite++)
-      recorded = this.record(inComposite(recorded, composite), id, ABOUT_COMPOSITE);
-    return inComposite(recorded, step.composite);
+      recorded = this.record(withCurrentComposite(recorded, composite), id, ABOUT_COMPOSITE);
+    return withCurrentComposite(recorded, step.composite);
   }
 
   /** Records an output of the log. If two composites share the register, the other one observes it as a foreign write. */
@@ -105,8 +105,8 @@ export class Monitoring {
     const foreignWrite = observer.asForeignWrite(write);
     for (let composite = 0; composite < machines.compositeCount; composite++)
       if (composite !== step.composite)
-        recorded = this.record(inComposite(recorded, composite), foreignWrite, ABOUT_COMPOSITE);
-    return inComposite(recorded, step.composite);
+        recorded = this.record(withCurrentComposite(recorded, composite), foreignWrite, ABOUT_COMPOSITE);
+    return withCurrentComposite(recorded, step.composite);
   }
 
   timerFired(step: PartialStep, party: ObservedParty, timer: number): PartialStep {

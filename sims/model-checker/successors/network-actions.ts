@@ -7,9 +7,9 @@
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { CompositeMessage } from '../../../model/outputs.ts';
 import { ABOUT_CHILD, NOT_OBSERVED } from '../observer.ts';
-import { cached } from '../state/interner.ts';
+import { getOrCompute } from '../state/interner.ts';
 import { type Action, deliveryName, headName, plainAction } from './action.ts';
-import type { Budgets } from './faults.ts';
+import type { FaultBudgets } from './faults.ts';
 import { isIgnored, type Machines } from './machines.ts';
 import { type PartialStep, withFollowUp, withLocal } from './partial-step.ts';
 import type { Reactions } from './reactions.ts';
@@ -25,13 +25,13 @@ interface Arrival {
 export class NetworkActions {
   private readonly reactions: Reactions;
   private readonly machines: Machines;
-  private readonly budgets: Budgets;
+  private readonly budgets: FaultBudgets;
   private readonly consumesMessages: boolean;
   /** Messages and events are always the same objects, so they can be the keys of these caches. */
   private readonly arrivalsAtLeg = new Map<CompositeMessage, readonly Arrival[]>();
   private readonly arrivalAtChild = new Map<EventObject, Arrival>();
 
-  constructor(reactions: Reactions, budgets: Budgets) {
+  constructor(reactions: Reactions, budgets: FaultBudgets) {
     this.reactions = reactions;
     this.machines = reactions.machines;
     this.budgets = budgets;
@@ -47,7 +47,9 @@ export class NetworkActions {
       const step = consumesMessages ? this.withoutMessage(start, 'child', message) : start;
       const delivers = machines.messageTypes.setOf(message);
       for (const eventObject of machines.eventsAtChild(message, local.kind, local.revoked)) {
-        const { event, name } = cached(this.arrivalAtChild, eventObject, () => this.arrivalOf(eventObject, 'child'));
+        const { event, name } = getOrCompute(this.arrivalAtChild, eventObject, () =>
+          this.arrivalOf(eventObject, 'child'),
+        );
         const isHandled = !local.down && !isIgnored(machines.child, local.child, event);
         if (!isHandled && !consumesMessages) continue;
         actions.push({ name, results: isHandled ? this.childReceives(step, event) : [step], isFault: false, delivers });
@@ -63,7 +65,7 @@ export class NetworkActions {
     const consumesMessages = this.consumesMessages && assembly.heads === 1;
     const actions: Action[] = [];
     for (const message of machines.toLeg.messagesOf(start.local.toLeg)) {
-      const arrivals = cached(this.arrivalsAtLeg, message, () =>
+      const arrivals = getOrCompute(this.arrivalsAtLeg, message, () =>
         assembly.eventsAtLeg(message).map((eventObject) => this.arrivalOf(eventObject, 'leg')),
       );
       const step = consumesMessages ? this.withoutMessage(start, 'leg', message) : start;
@@ -73,7 +75,7 @@ export class NetworkActions {
           const isHandled = legHandles(machines, start, head, arrival.event);
           if (!isHandled && !consumesMessages) continue;
           const name = head === 0 ? arrival.name : `${arrival.name} of ${headName(machines, head)}`;
-          const result = isHandled ? this.reactions.ofLeg(step, head, arrival.event) : step;
+          const result = isHandled ? this.reactions.reactAsLeg(step, head, arrival.event) : step;
           actions.push({ name, results: [result], isFault: false, delivers });
         }
       }
@@ -102,7 +104,7 @@ export class NetworkActions {
     const { reactions } = this;
     const observations = this.machines.assembly.observer?.delivered(event) ?? [];
     const step = observations.reduce((soFar, id) => reactions.monitoring.record(soFar, id, ABOUT_CHILD), before);
-    const results = reactions.ofParty(step, 'child', event);
+    const results = reactions.reactAsParty(step, 'child', event);
     const [decisionReceived = NOT_OBSERVED] = observations;
     return decisionReceived === NOT_OBSERVED ? results : results.map((result) => this.misapply(result, event));
   }
@@ -111,7 +113,7 @@ export class NetworkActions {
   private misapply(step: PartialStep, decision: number): PartialStep {
     const { assembly, compositeCount, kinds, followUps } = this.machines;
     const sink = kinds[step.local.kind]?.sink;
-    if (assembly.endsWhateverIsPending !== true || compositeCount === 1 || sink === undefined) return step;
+    if (assembly.sinkMisappliesDecisions !== true || compositeCount === 1 || sink === undefined) return step;
     return withFollowUp(step, followUps.misappliedDecision(decision, sink, step.composite));
   }
 

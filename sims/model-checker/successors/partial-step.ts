@@ -51,7 +51,7 @@ export const beginStep = (global: GlobalState, local: LocalState, composite: num
   isUnanswered: false,
 });
 
-export const changed = (step: PartialStep, change: Partial<PartialStep>): PartialStep => ({
+export const withStepFields = (step: PartialStep, change: Partial<PartialStep>): PartialStep => ({
   global: change.global ?? step.global,
   local: change.local ?? step.local,
   composite: change.composite ?? step.composite,
@@ -66,7 +66,7 @@ export const changed = (step: PartialStep, change: Partial<PartialStep>): Partia
   isUnanswered: change.isUnanswered ?? step.isUnanswered,
 });
 
-/** This is a faster `changed` for the most frequent change. */
+/** This is a faster `withStepFields` for the most frequent change. */
 const withStates = (step: PartialStep, global: GlobalState, local: LocalState): PartialStep => ({
   global,
   local,
@@ -136,8 +136,8 @@ export function withParty(
 }
 
 /** Makes this composite the current one. */
-export const inComposite = (step: PartialStep, composite: number): PartialStep =>
-  step.composite === composite ? step : changed(step, { composite });
+export const withCurrentComposite = (step: PartialStep, composite: number): PartialStep =>
+  step.composite === composite ? step : withStepFields(step, { composite });
 
 /** Returns the state of the current composite. */
 export function compositeStateOf({ global, composite }: PartialStep): CompositeState {
@@ -158,14 +158,14 @@ export function withCompositeState(step: PartialStep, change: Partial<CompositeS
  * Applies a step of the further parties that a draft file adds, whose joint state is `roles`. A call that such a party has missed is a fault,
  * like an access that the log has not answered.
  */
-export const withRoleStep = (step: PartialStep, { roles, missesCall }: RoleStep): PartialStep =>
-  changed(withGlobal(step, { roles }), { isUnanswered: step.isUnanswered || missesCall });
+export const withStepOfAddedRoles = (step: PartialStep, { roles, missesCall }: RoleStep): PartialStep =>
+  withStepFields(withGlobal(step, { roles }), { isUnanswered: step.isUnanswered || missesCall });
 
 export const withFollowUp = (step: PartialStep, followUp: FollowUp): PartialStep =>
-  changed(step, { followUps: [...step.followUps, followUp] });
+  withStepFields(step, { followUps: [...step.followUps, followUp] });
 
 /** Records that a machine has taken this row of its table. A row in which the machine ignores the event is no transition. */
 export function withTransition(step: PartialStep, role: MachineRole, table: MachineTable, row: number): PartialStep {
   if (table.ignored[row] === 1) return step;
-  return changed(step, { transitions: [...step.transitions, transitionId(role, row)] });
+  return withStepFields(step, { transitions: [...step.transitions, transitionId(role, row)] });
 }

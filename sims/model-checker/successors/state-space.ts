@@ -84,12 +84,12 @@ export class StateSpace {
   /** Applies a follow-up to one child. Returns undefined if the follow-up is not for that child. */
   afterFollowUp(followUp: FollowUp, globalId: number, localId: number): PartialStep | undefined {
     if (!this.reactions.isRecipient(followUp, this.locals.get(localId).kind)) return undefined;
-    return this.reactions.toFollowUp(this.beginStep(globalId, localId), followUp);
+    return this.reactions.applyFollowUp(this.beginStep(globalId, localId), followUp);
   }
 
   /** Returns the results of a head's reaction to a trigger. */
   afterTrigger({ head, event }: DueTrigger, globalId: number): readonly PartialStep[] {
-    return this.reactions.toTrigger(this.beginGlobalStep(globalId), head, event);
+    return this.reactions.reactToTrigger(this.beginGlobalStep(globalId), head, event);
   }
 
   globalIdAfter({ global }: PartialStep): number {

@@ -11,7 +11,7 @@ import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-se
 import type { ObservationId } from '../observer.ts';
 import { childOfField, FIRST_CHILD_FIELD, GLOBAL_FIELD, globalIdIn, type StateVector } from '../state/state-vector.ts';
 import type { Action } from './action.ts';
-import { endFieldOf, type FollowUp } from './follow-ups.ts';
+import { type FollowUp, fieldAfterLastRecipient } from './follow-ups.ts';
 import { type Guard, guardHolds } from './guard.ts';
 import { type MessageTypeSet, NO_MESSAGE_TYPES } from './message-types.ts';
 import type { PartialStep } from './partial-step.ts';
@@ -135,7 +135,7 @@ export class Successors {
   private withFollowUps(before: StepResult, followUps: readonly FollowUp[]): StepResult {
     let result = before;
     for (const followUp of followUps) {
-      for (let field = FIRST_CHILD_FIELD; field < endFieldOf(followUp, result.next); field++) {
+      for (let field = FIRST_CHILD_FIELD; field < fieldAfterLastRecipient(followUp, result.next); field++) {
         const part = this.followUpPartOf(followUp, result.next, field);
         if (part !== undefined) result = withPart(result, part);
       }

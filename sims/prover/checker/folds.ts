@@ -25,7 +25,7 @@ export function possibleFoldMoves(moves: Moves, views: readonly View[]): readonl
     for (const [fold, { fact }] of moves.folds.entries()) {
       const reactions = moves.ofFold(views[0] as View, head, fold);
       if (reactions.length === 0) continue;
-      const possible = remaining.filter(({ local }) => !states.refutes(local, fact, head));
+      const possible = remaining.filter(({ local }) => !states.childRefutesFact(local, fact, head));
       // Each pattern in `some` describes a child that must exist for the fact to hold.
       const hasAllNeededChildren = (problem.conditions[fact] as FactCondition).some.every((pattern) =>
         possible.some(({ local }) => states.matches(local, pattern, head)),
@@ -33,7 +33,7 @@ export function possibleFoldMoves(moves: Moves, views: readonly View[]): readonl
       const hasAllSenders = senders.every((isSender) => possible.some(({ local }) => isSender(local)));
       const possibleIn = new Set(possible);
       if (hasAllNeededChildren && hasAllSenders) for (const move of reactions) found.push({ move, possibleIn });
-      remaining = remaining.filter(({ local }) => !states.establishes(local, fact, head));
+      remaining = remaining.filter(({ local }) => !states.childEstablishesFact(local, fact, head));
     }
   }
   return found;

@@ -6,10 +6,10 @@
 import type { Moves } from '../views/moves.ts';
 import { viewInSituation } from '../views/situations.ts';
 import { type ChildMove, type Move, NO_BROADCAST, NO_MONITORS, type Rankings, type View } from '../views/view.ts';
-import { MANY } from '../views/view-states.ts';
+import { KIND_WITH_MANY_CHILDREN } from '../views/view-states.ts';
 import { possibleFoldMoves } from './folds.ts';
 import { type Edge, rankChecker } from './ranks.ts';
-import { demand } from './wrong-proof.ts';
+import { assertOfProof } from './wrong-proof.ts';
 
 const VIEWS_BETWEEN_YIELDS = 20_000;
 const OF_ANOTHER_CHILD = true;
@@ -18,9 +18,13 @@ const OF_ANOTHER_CHILD = true;
 type ViewTable = readonly (readonly ReadonlyMap<number, number>[])[];
 
 /** Throws `WrongProof` unless the proof is right. It yields the number of views that it has checked so far. */
-export function* checking(moves: Moves, views: readonly View[], rankings?: Rankings): Generator<number, void, unknown> {
+export function* checkingProof(
+  moves: Moves,
+  views: readonly View[],
+  rankings?: Rankings,
+): Generator<number, void, unknown> {
   const { states, problem } = moves;
-  demand(problem.goal === undefined || rankings !== undefined, 'the goal has no ranks');
+  assertOfProof(problem.goal === undefined || rankings !== undefined, 'the goal has no ranks');
   const table = tableOf(views);
   const checkRanks = rankings === undefined ? undefined : rankChecker(states, views, rankings);
 
@@ -28,16 +32,16 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
   function demandView(heads: number, shared: number, local: number, toChild: number, toLeg: number): number {
     const index = table[heads]?.[shared]?.get(local) ?? -1;
     const view = views[index];
-    demand(view !== undefined, 'a view is missing');
-    demand(isSubset(toChild, view.toChild) && isSubset(toLeg, view.toLeg), 'a message is missing');
+    assertOfProof(view !== undefined, 'a view is missing');
+    assertOfProof(isSubset(toChild, view.toChild) && isSubset(toLeg, view.toLeg), 'a message is missing');
     return index;
   }
 
   /** `heads` and `child` are the heads and the view's child after the move, and before the child receives the move's broadcast. */
   function demandSuccessor(view: View, move: Move, heads: number, child: View | ChildMove): number {
     const received =
-      move.broadcast === NO_BROADCAST ? undefined : moves.receive(move.broadcast, move.shared, child.local);
-    demand((move.violated | (received?.violated ?? NO_MONITORS)) === NO_MONITORS, 'a move violates a monitor');
+      move.broadcast === NO_BROADCAST ? undefined : moves.applyBroadcast(move.broadcast, move.shared, child.local);
+    assertOfProof((move.violated | (received?.violated ?? NO_MONITORS)) === NO_MONITORS, 'a move violates a monitor');
     const { local, toChild, toLeg } = received ?? child;
     /** A message that was in flight stays in flight, since it may arrive again. */
     const allToChild = view.toChild | child.toChild | toChild;
@@ -45,7 +49,7 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
     return demandView(heads, (received ?? move).shared, local, allToChild, allToLeg);
   }
 
-  const mayHappenIn = (view: View, move: Move): boolean => !states.refutes(view.local, move.requiredFact);
+  const mayHappenIn = (view: View, move: Move): boolean => !states.childRefutesFact(view.local, move.requiredFact);
 
   function checkGlobalState(indexes: readonly number[]): void {
     const peers = indexes.map((index) => views[index] as View);
@@ -55,16 +59,17 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
     // A kind is `KIND_WITH_MANY_CHILDREN` unless only one child can be of it, such as the last child. Such a child never meets its own kind.
     const kinds = peers.map(({ local }) => states.singleKindOf(local));
     const movesBeside = (kind: number): readonly Move[] => {
-      const ofOthers = ownMoves.filter((_, position) => kind === MANY || kinds[position] !== kind);
+      const ofOthers = ownMoves.filter((_, position) => kind === KIND_WITH_MANY_CHILDREN || kinds[position] !== kind);
       return problem.hasOneChild ? [] : interferingMoves(ofOthers, (peers[0] as View).shared);
     };
     const movesOfOthers = new Map([...new Set(kinds)].map((kind) => [kind, movesBeside(kind)]));
     const foldMoves = possibleFoldMoves(moves, peers);
     for (const { id, excluded } of problem.exclusions ?? [])
-      demand(viewInSituation(moves, peers, excluded) === undefined, `the views of a whole break ${id}`);
+      assertOfProof(viewInSituation(moves, peers, excluded) === undefined, `the views of a whole break ${id}`);
 
     for (const [position, view] of peers.entries()) {
-      for (const { id, holds } of problem.claims) demand(holds(...states.ghostStateOf(view)), `a view breaks ${id}`);
+      for (const { id, holds } of problem.claims)
+        assertOfProof(holds(...states.ghostStateOf(view)), `a view breaks ${id}`);
       const edges: Edge[] = [];
       const follow = (move: Move, heads: number, child: View | ChildMove, isOfAnotherChild = false): void => {
         if (mayHappenIn(view, move))
@@ -103,7 +108,7 @@ function tableOf(views: readonly View[]): ViewTable {
   const table: Map<number, number>[][] = [];
   for (const [index, { heads, shared, local }] of views.entries()) {
     const row = table[heads] ?? [];
-    demand(row[shared]?.has(local) !== true, 'a view is listed twice');
+    assertOfProof(row[shared]?.has(local) !== true, 'a view is listed twice');
     row[shared] = (row[shared] ?? new Map()).set(local, index);
     table[heads] = row;
   }

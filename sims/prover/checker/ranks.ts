@@ -8,7 +8,7 @@
  */
 import type { Move, Ranking, Rankings, View } from '../views/view.ts';
 import type { ViewStates } from '../views/view-states.ts';
-import { demand } from './wrong-proof.ts';
+import { assertOfProof } from './wrong-proof.ts';
 
 /** An edge is a move from the view that is being checked. `to` is the index of the view that the move leads to. */
 export interface Edge {
@@ -31,7 +31,7 @@ export function rankChecker(
   return (index, edges) => {
     const view = views[index] as View;
     const lacksGoal = states.problem.goal?.holds(...states.ghostStateOf(view)) !== true;
-    demand(lacksGoal || isStarted[index] === true, 'the goal holds before the start');
+    assertOfProof(lacksGoal || isStarted[index] === true, 'the goal holds before the start');
     const faultFree = edges.filter(({ move }) => move.isFaultFree);
 
     /** An execution that stays in a rank without a started view never starts, so the second ranking covers it. */
@@ -39,7 +39,7 @@ export function rankChecker(
     const isFair = ({ fairness }: Move): boolean => fairness === 'weak';
     checkRank(rankings.started, index, { edges, remaining: faultFree, needsHelp, isFair });
 
-    if (!states.awaitsStart(view)) return;
+    if (!states.needsRankBeforeStart(view)) return;
     /** A move to a started view leaves the executions that the second ranking is about. */
     const unstarted = faultFree.filter(({ to }) => !isStarted[to]);
     const isFairBeforeStart = ({ fairness }: Move): boolean => fairness !== 'none';
@@ -68,10 +68,10 @@ function checkRank(
 ): void {
   const rank = ranks[index] as number;
   const keepsOrLowersRank = ({ to }: Edge): boolean => (ranks[to] as number) <= rank;
-  demand(remaining.every(keepsOrLowersRank), 'a move raises a rank');
+  assertOfProof(remaining.every(keepsOrLowersRank), 'a move raises a rank');
   const helpful = helpfulActions.get(rank);
   if (helpful === undefined) {
-    demand(!needsHelp, 'an open view has no helpful action');
+    assertOfProof(!needsHelp, 'an open view has no helpful action');
     return;
   }
   /** Another child may not exist, so its moves never help. */
@@ -81,7 +81,7 @@ function checkRank(
   /** Within the rank, the helpful action must be neither taken nor postponed, as it is if its timer is started anew. */
   const defeatsHelp = ({ move, to, isOfAnotherChild }: Edge): boolean =>
     !isOfAnotherChild && ranks[to] === rank && (move.name === helpful || move.restartedTimers.includes(helpful));
-  demand(edges.some(isHelpful), 'a helpful action is not owed');
-  demand(edges.some(isHelpfulWithoutFault), 'a helpful action can only end in a fault');
-  demand(!remaining.some(defeatsHelp), 'a helpful action keeps the rank');
+  assertOfProof(edges.some(isHelpful), 'a helpful action is not owed');
+  assertOfProof(edges.some(isHelpfulWithoutFault), 'a helpful action can only end in a fault');
+  assertOfProof(!remaining.some(defeatsHelp), 'a helpful action keeps the rank');
 }

@@ -7,7 +7,7 @@
  * gains a view, or one of its views gains a message.
  */
 import { ABSENT, IntMap, Memo } from '../../../properties/int-tables.ts';
-import type { Slices } from '../../model-checker/slices.ts';
+import type { InterruptibleWork } from '../../model-checker/slices.ts';
 import { type MessageSet, NO_MESSAGES, withoutMessages } from '../../model-checker/state/channel.ts';
 import type { Moves } from '../views/moves.ts';
 import {
@@ -16,10 +16,10 @@ import {
   monitorsIn,
   NO_BROADCAST,
   NO_MONITORS,
-  type Obstacle,
+  type ProofFailure,
   type View,
 } from '../views/view.ts';
-import { MANY } from '../views/view-states.ts';
+import { KIND_WITH_MANY_CHILDREN } from '../views/view-states.ts';
 import { type HandledFold, KnownFacts } from './known-facts.ts';
 
 interface FoundView extends View {
@@ -84,7 +84,7 @@ export class Fixpoint {
   /** This set has the children's moves that are already external moves of their buckets. Only its keys matter. */
   private readonly knownInterferences = new IntMap();
   private queue: Bucket[] = [];
-  private obstacle: Obstacle | undefined;
+  private obstacle: ProofFailure | undefined;
 
   constructor(moves: Moves) {
     this.moves = moves;
@@ -93,7 +93,9 @@ export class Fixpoint {
   }
 
   /** Adds views until the set is closed, or until a monitor or a claim fails. It yields the number of views so far. */
-  *growing(maxViews: number): Slices<Obstacle | 'closed' | 'too many' | 'interrupted', number> {
+  *growingUntilClosed(
+    maxViews: number,
+  ): InterruptibleWork<ProofFailure | 'closed' | 'too many' | 'interrupted', number> {
     let viewsSinceYield = 0;
     while (this.queue.length > 0) {
       const round = this.queue;
@@ -172,12 +174,12 @@ export class Fixpoint {
         const kind = states.singleKindOf(local);
         // The key also has the child's kind if only one child is of that kind. `KIND_WITH_MANY_CHILDREN` is -1, so `kind - KIND_WITH_MANY_CHILDREN`
         // counts from 0.
-        const key = interferenceKeyOf(move) * (states.machines.kinds.length + 1) + kind - MANY;
+        const key = interferenceKeyOf(move) * (states.machines.kinds.length + 1) + kind - KIND_WITH_MANY_CHILDREN;
         if (this.knownInterferences.get(bucket.firstIndex, move.shared, key) !== ABSENT) continue;
         this.knownInterferences.set(bucket.firstIndex, move.shared, key, 1);
         const external: ExternalMove = { move, heads, isOfAnotherChild: true };
         const isOfOtherKind = (other: number): boolean => states.singleKindOf(other) !== kind;
-        bucket.externalMoves.push(kind === MANY ? external : { ...external, admits: isOfOtherKind });
+        bucket.externalMoves.push(kind === KIND_WITH_MANY_CHILDREN ? external : { ...external, admits: isOfOtherKind });
       }
   }
 
@@ -197,7 +199,7 @@ export class Fixpoint {
     visitor: Visitor,
   ): void {
     const received =
-      move.broadcast === NO_BROADCAST ? undefined : this.moves.receive(move.broadcast, move.shared, local);
+      move.broadcast === NO_BROADCAST ? undefined : this.moves.applyBroadcast(move.broadcast, move.shared, local);
     const violated = move.violated | (received ?? move).violated;
     this.exercised |= move.exercised | (received ?? move).exercised;
     if (violated !== NO_MONITORS) {

@@ -71,8 +71,8 @@ export class KnownFacts {
       let refuted: FactSet = 0;
       let established: FactSet = 0;
       for (const fact of problem.conditions.keys()) {
-        if (states.refutes(local, fact, head)) refuted |= setOf(fact);
-        if (states.establishes(local, fact, head)) established |= setOf(fact);
+        if (states.childRefutesFact(local, fact, head)) refuted |= setOf(fact);
+        if (states.childEstablishesFact(local, fact, head)) established |= setOf(fact);
       }
       return { refuted, established };
     });

@@ -6,7 +6,7 @@
 import { componentsOf } from '../../model-checker/liveness/components.ts';
 import type { ViewClaim } from '../problem.ts';
 import type { Moves } from '../views/moves.ts';
-import type { Obstacle, Ranking, Rankings, View } from '../views/view.ts';
+import type { ProofFailure, Ranking, Rankings, View } from '../views/view.ts';
 import type { Fixpoint } from './fixpoint.ts';
 
 /** A view that a ranking does not cover keeps this value, which is below every rank. */
@@ -16,7 +16,7 @@ const NO_RANK = -1;
  * Returns both rankings, or the view for which there is no helpful action. `started` covers the executions in which the transaction starts,
  * and `unstarted` shows that it does start. Views are given by their indexes in the fixpoint throughout.
  */
-export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: ViewClaim): Rankings | Obstacle {
+export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: ViewClaim): Rankings | ProofFailure {
   const viewAt = (index: number): View => fixpoint.views[index] as View;
   const isStarted = (index: number): boolean => states.isStarted(viewAt(index));
   const lacksGoal = (index: number): boolean => !goal.holds(...states.ghostStateOf(viewAt(index)));
@@ -46,8 +46,8 @@ export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: ViewClai
     return candidates?.[0];
   }
 
-  function rankingOf(which: keyof Rankings): Ranking | Obstacle {
-    const needsRank = (index: number): boolean => which === 'started' || states.awaitsStart(viewAt(index));
+  function rankingOf(which: keyof Rankings): Ranking | ProofFailure {
+    const needsRank = (index: number): boolean => which === 'started' || states.needsRankBeforeStart(viewAt(index));
     const components = componentsOf(fixpoint.views.length, faultFreeSuccessors, needsRank);
     const ranks = new Int32Array(fixpoint.views.length).fill(NO_RANK);
     const helpfulActions = new Map<number, string>();

@@ -4,13 +4,13 @@
  */
 import { END_WITH_COORDINATOR, partyOfHead } from '../../model-checker/observer.ts';
 import { type Action, plainAction } from '../../model-checker/successors/action.ts';
-import { applyEffect } from '../../model-checker/successors/faults.ts';
+import { applySpontaneousEffect } from '../../model-checker/successors/faults.ts';
 import { isIgnored } from '../../model-checker/successors/machines.ts';
 import {
   compositeStateOf,
   type PartialStep,
   withHead,
-  withRoleStep,
+  withStepOfAddedRoles,
 } from '../../model-checker/successors/partial-step.ts';
 import type { StateSpace } from '../../model-checker/successors/state-space.ts';
 import { FIRST_HEAD } from './view-states.ts';
@@ -43,7 +43,7 @@ export function ignoredCrashes(
   return machines.assembly.spontaneous.flatMap((spontaneous) => {
     const { name, effect, event, at } = spontaneous;
     const observedOnly = (head: number): Action => {
-      const crashed = applyEffect(reactions, step, spontaneous, partyOfHead(head));
+      const crashed = applySpontaneousEffect(reactions, step, spontaneous, partyOfHead(head));
       return plainAction(name, [withHead(crashed, head, { down: step.global.heads[head]?.down === true })], IS_FAULT);
     };
     if (effect === 'log crash') return observedOnly(FIRST_HEAD);
@@ -61,7 +61,7 @@ export function eventsAtRoles({ machines }: StateSpace, step: PartialStep): read
   return events.map(({ name, isFault, results }) =>
     plainAction(
       name,
-      results.map((result) => withRoleStep(step, result)),
+      results.map((result) => withStepOfAddedRoles(step, result)),
       isFault,
     ),
   );

@@ -5,9 +5,9 @@
  */
 import { Memo } from '../../../properties/int-tables.ts';
 import { NO_PROPERTIES } from '../../../properties/property-set.ts';
-import { OWED_BY_A7 } from '../../model-checker/liveness/fairness.ts';
+import { COORDINATOR_START_ACTIONS } from '../../model-checker/liveness/fairness.ts';
 import { type MessageSet, NO_MESSAGES, withoutMessages } from '../../model-checker/state/channel.ts';
-import { cached, Interner } from '../../model-checker/state/interner.ts';
+import { getOrCompute, Interner } from '../../model-checker/state/interner.ts';
 import type { HeadState } from '../../model-checker/state/state.ts';
 import {
   type Action,
@@ -16,7 +16,7 @@ import {
   plainAction,
 } from '../../model-checker/successors/action.ts';
 import { type FollowUp, keyOfFollowUps } from '../../model-checker/successors/follow-ups.ts';
-import { factRequiredBy, negated } from '../../model-checker/successors/guard.ts';
+import { factRequiredBy, negatedGuard } from '../../model-checker/successors/guard.ts';
 import { isIgnored } from '../../model-checker/successors/machines.ts';
 import type { PartialStep } from '../../model-checker/successors/partial-step.ts';
 import { StateSpace } from '../../model-checker/successors/state-space.ts';
@@ -27,7 +27,7 @@ import { type Broadcast, type ChildMove, type GlobalMove, type Move, NO_BROADCAS
 import { ViewStates } from './view-states.ts';
 
 /** The model does something that the argument for views does not cover, so nothing is proved of it. */
-export class BeyondViews extends Error {}
+export class NotProvableByViews extends Error {}
 
 /** All moves are built with the fields of both kinds, since one shape keeps the hot loops fast. */
 type AnyMove = ChildMove & GlobalMove;
@@ -136,7 +136,7 @@ export class Moves {
     if (down || isIgnored(machines.head, state, event)) return [];
     return this.cache.ofFold.of(heads, shared, head * this.folds.length + fold, () => {
       const name = `the coordinator gets ${machines.head.events[event]?.type}`;
-      const results = reactions.toTrigger(this.beginGlobalStep(heads, shared), head, event);
+      const results = reactions.reactToTrigger(this.beginGlobalStep(heads, shared), head, event);
       return this.movesOf([plainAction(name, results)], 'never fair');
     });
   }
@@ -145,16 +145,16 @@ export class Moves {
    * Applies a broadcast to one child. A leg may not change the shared state here, because the result would then depend on the other
    * children. Only the head's own observations within a broadcast may change it, and those are the same in every view.
    */
-  receive(broadcast: Broadcast, shared: number, local: number): ChildMove {
+  applyBroadcast(broadcast: Broadcast, shared: number, local: number): ChildMove {
     return this.cache.receptions.of(broadcast, shared, local, () => {
       const { reactions } = this.space;
       let step = this.beginStep(shared, local);
       for (const item of this.broadcasts.get(broadcast)) {
         if (!reactions.isRecipient(item, step.local.kind)) continue;
         const before = step.global;
-        step = reactions.toFollowUp(step, item);
+        step = reactions.applyFollowUp(step, item);
         if (item.kind !== 'observation' && step.global !== before && step.violated === NO_PROPERTIES)
-          throw new BeyondViews('a leg that carries out an order observes something about the whole composite');
+          throw new NotProvableByViews('a leg that carries out an order observes something about the whole composite');
       }
       return this.moveOf(plainAction('', []), step, 'none');
     });
@@ -164,7 +164,7 @@ export class Moves {
   localStatesDuring(broadcast: Broadcast, shared: number, local: number): readonly number[] {
     const items = this.broadcasts.get(broadcast);
     const afterItem = (last: number): number =>
-      this.receive(this.broadcasts.idOf(items.slice(0, last + 1)), shared, local).local;
+      this.applyBroadcast(this.broadcasts.idOf(items.slice(0, last + 1)), shared, local).local;
     return [local, ...items.map((_, index) => afterItem(index))];
   }
 
@@ -188,7 +188,7 @@ export class Moves {
     const { heads, shared, local, toChild, toLeg } = this.states.viewOf(step.global, step.local);
     const losesOwedAnswer = step.isUnanswered && this.problem.goal?.owesAnswers === true;
     return {
-      name: cached(this.names, name, () => name),
+      name: getOrCompute(this.names, name, () => name),
       heads,
       shared,
       local,
@@ -209,9 +209,11 @@ export class Moves {
 /** An action is fair only if a single view can show that the action stays enabled. */
 function fairnessOf({ name, results, isFault }: Action): Move['fairness'] {
   /** Some outcome needs no fact, or there is an outcome both for a fact and for its negation. `NO_GUARD` is its own negation. */
-  const isEnabledUnderAllFacts = results.some(({ guard }) => results.some((other) => other.guard === negated(guard)));
+  const isEnabledUnderAllFacts = results.some(({ guard }) =>
+    results.some((other) => other.guard === negatedGuard(guard)),
+  );
   /** A leg's timer may never fire, since a broadcast can start it anew. */
   if (!isEnabledUnderAllFacts || isFault || isTimerActionOf(name, 'leg')) return 'none';
   // These are the start and the restart of a coordinator.
-  return OWED_BY_A7.has(name) ? 'until started' : 'weak';
+  return COORDINATOR_START_ACTIONS.has(name) ? 'until started' : 'weak';
 }

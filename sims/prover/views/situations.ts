@@ -49,7 +49,7 @@ function momentsOf(moves: Moves, views: readonly View[]): readonly Moment[] {
     .ofGlobalState(first)
     .filter(({ broadcast }) => broadcast !== NO_BROADCAST)
     .map(({ heads, shared, broadcast, requiredFact }): Moment => {
-      const possible = views.filter(({ local }) => !moves.states.refutes(local, requiredFact));
+      const possible = views.filter(({ local }) => !moves.states.childRefutesFact(local, requiredFact));
       const children = possible.flatMap((view) =>
         moves.localStatesDuring(broadcast, shared, view.local).map((local) => ({ local, view })),
       );

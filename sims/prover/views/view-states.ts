@@ -2,7 +2,7 @@
  * This class translates between the model checker's states and views. It numbers the three parts of a view as they are met, and answers
  * the questions that the prover asks about a numbered part.
  */
-import type { Group } from '../../../model/outputs.ts';
+import type { ChildGroup } from '../../../model/outputs.ts';
 import type { ChildKind } from '../../model-checker/assembly.ts';
 import { NO_MESSAGES } from '../../model-checker/state/channel.ts';
 import { Interner } from '../../model-checker/state/interner.ts';
@@ -21,7 +21,7 @@ import type { View } from './view.ts';
 export const FIRST_HEAD = 0;
 
 /** Any number of children may be of the same kind as this one. */
-export const MANY = -1;
+export const KIND_WITH_MANY_CHILDREN = -1;
 
 export class ViewStates {
   readonly problem: Problem;
@@ -76,14 +76,14 @@ export class ViewStates {
     };
   }
 
-  groupOf(local: number): Group {
+  groupOf(local: number): ChildGroup {
     return this.machines.groupOf(this.locals.get(local));
   }
 
   /** Returns the child's kind if no other child is of that kind, and otherwise `KIND_WITH_MANY_CHILDREN`. */
   singleKindOf(local: number): number {
     const { kind } = this.locals.get(local);
-    return this.problem.isOnlyOneOf?.(this.machines.kinds[kind] as ChildKind) === true ? kind : MANY;
+    return this.problem.isOnlyOneOf?.(this.machines.kinds[kind] as ChildKind) === true ? kind : KIND_WITH_MANY_CHILDREN;
   }
 
   /** Returns a test of local states for each child that must exist, because the shared state remembers a message of that child. */
@@ -104,13 +104,13 @@ export class ViewStates {
   }
 
   /** Whether this child alone shows that a fact is false. */
-  refutes(local: number, fact: number | undefined, head: number = FIRST_HEAD): boolean {
+  childRefutesFact(local: number, fact: number | undefined, head: number = FIRST_HEAD): boolean {
     if (fact === undefined) return false;
     return this.problem.conditions[fact]?.none.some((pattern) => this.matches(local, pattern, head)) === true;
   }
 
   /** Whether this child alone shows that a fact is true, as one rejection does for "some child has rejected". */
-  establishes(local: number, fact: number, head: number): boolean {
+  childEstablishesFact(local: number, fact: number, head: number): boolean {
     const condition = this.problem.conditions[fact];
     if (condition === undefined || !condition.isExact || condition.none.length > 0) return false;
     return condition.some.every((pattern) => this.matches(local, pattern, head));
@@ -135,7 +135,7 @@ export class ViewStates {
    * Whether the view needs a rank in the ranking `unstarted`. Every act has a required child that prepares, and an execution that never
    * starts can be followed in that child's views alone.
    */
-  awaitsStart(view: View): boolean {
+  needsRankBeforeStart(view: View): boolean {
     return !this.isStarted(view) && this.groupOf(view.local) === 'preparing';
   }
 }

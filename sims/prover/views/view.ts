@@ -70,7 +70,7 @@ export interface Rankings {
 }
 
 /** This says why the properties with these ids are not proved, and in which view the proof has failed. */
-export interface Obstacle {
+export interface ProofFailure {
   readonly ids: readonly string[];
   readonly view?: View;
   readonly why: string;

@@ -7,7 +7,7 @@ import type { PropertyId } from '../../../properties/property.ts';
 import { choiceSequenceSchema } from '../choices.ts';
 import type { RunCounterexample } from '../shrinking/shrink.ts';
 import type { BlockResult } from './block-result.ts';
-import type { BlockJob, RunJobs, ShrinkJob } from './jobs.ts';
+import type { BlockJob, CampaignJobRunner, ShrinkJob } from './jobs.ts';
 import type { WorkJournal } from './journal.ts';
 
 /** The index of the first run is padded with zeros, so that sorted keys are in the order of the runs. */
@@ -19,7 +19,7 @@ export function blockKey({ draft, from, runs }: Pick<BlockJob, 'draft' | 'from' 
  * Wraps a runner, so that it does only the blocks that the journal lacks. Shrinking takes seconds, and is not stored. The journal's `recalled` reads
  * a key, and `keep` writes one.
  */
-export function journaled(runner: RunJobs, journal: WorkJournal): RunJobs {
+export function journaled(runner: CampaignJobRunner, journal: WorkJournal): CampaignJobRunner {
   async function doJob(job: BlockJob): Promise<BlockResult>;
   async function doJob(job: ShrinkJob): Promise<RunCounterexample | undefined>;
   async function doJob(job: BlockJob | ShrinkJob): Promise<BlockResult | RunCounterexample | undefined> {

@@ -3,7 +3,7 @@
  * so that they can be sent to a thread. `runs/workers/` has the runners that do them.
  */
 import type { PropertyId } from '../../../properties/property.ts';
-import type { SentDraft } from '../../system.ts';
+import type { DraftForThread } from '../../system.ts';
 import type { RunInput } from '../run.ts';
 import type { RunCounterexample } from '../shrinking/shrink.ts';
 import type { BlockResult } from './block-result.ts';
@@ -12,7 +12,7 @@ import type { CampaignPlan } from './campaign.ts';
 /** This job asks for `Campaign.block`: so many `runs` of the plan, beginning with the index `from`. */
 export interface BlockJob {
   readonly kind: 'block';
-  readonly draft: SentDraft;
+  readonly draft: DraftForThread;
   readonly plan: CampaignPlan;
   readonly from: number;
   readonly runs: number;
@@ -23,7 +23,7 @@ export interface BlockJob {
 /** This job asks for the shortest run that can be found from `start`, and that still violates `property`. */
 export interface ShrinkJob {
   readonly kind: 'shrink';
-  readonly draft: SentDraft;
+  readonly draft: DraftForThread;
   readonly start: RunInput;
   readonly property: PropertyId;
   /** Shrinking also tries its costly last pass, which adds an early fault in order to shorten the run. */
@@ -31,7 +31,7 @@ export interface ShrinkJob {
 }
 
 /** A runner does jobs. It may be given many jobs at once, and may finish them in any order. */
-export interface RunJobs {
+export interface CampaignJobRunner {
   do(job: BlockJob): Promise<BlockResult>;
   /** The result is undefined if `start` does not violate the property. */
   do(job: ShrinkJob): Promise<RunCounterexample | undefined>;

@@ -6,7 +6,7 @@ import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { failureOf } from '../failures/failure.ts';
 import { summaryOf } from '../failures/summary.ts';
-import { QUICK_SHRINK_BUDGET, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
+import { QUICK_SHRINK_BUDGET, SKIP_EARLY_FAULT_PASS, shrink } from '../shrinking/shrink.ts';
 import type { FailingRun } from './block-result.ts';
 import { Campaign, type CampaignPlan, inputOf, WITHOUT_HASHES } from './campaign.ts';
 
@@ -41,7 +41,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
     const first = failing.find(({ property }) => required.includes(property));
     if (first === undefined) return undefined;
     // Adding an early fault is a costly last pass of shrinking, which a preview can do without.
-    const shrunk = shrink(system, inputOf(plan, first), first.property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
+    const shrunk = shrink(system, inputOf(plan, first), first.property, SKIP_EARLY_FAULT_PASS, QUICK_SHRINK_BUDGET);
     return shrunk && summaryOf(system as System, shrunk, first.run, failureOf(system, shrunk));
   }
 

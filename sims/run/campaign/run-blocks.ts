@@ -14,7 +14,7 @@ import {
 } from './block-result.ts';
 import type { CampaignPlan } from './campaign.ts';
 import { DistinctHashes } from './distinct-hashes.ts';
-import type { RunJobs } from './jobs.ts';
+import type { CampaignJobRunner } from './jobs.ts';
 import type { Block } from './parts.ts';
 
 /** This is called after each block. `runs` of the planned `of` runs are done, and `violations` is the sum over all properties. */
@@ -49,7 +49,7 @@ export interface BlockTotals {
 
 /** Does all `blocks`, or fewer if the options stop it. Each job carries `system.sent`, from which a thread builds the system again. */
 export async function runBlocks<Act, Scenario extends AnyScenario>(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   system: System<Act, Scenario>,
   plan: CampaignPlan<Act, Scenario>,
   blocks: readonly Block[],
@@ -84,7 +84,7 @@ export async function runBlocks<Act, Scenario extends AnyScenario>(
 
 /** Runs one block after the other, until each of the properties has `enough` failing runs, or until `maxRuns` runs are made. */
 export async function runUntilViolated<Act, Scenario extends AnyScenario>(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   system: System<Act, Scenario>,
   plan: CampaignPlan<Act, Scenario>,
   properties: readonly PropertyId[],

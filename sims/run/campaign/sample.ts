@@ -4,7 +4,7 @@
  */
 import type { PropertyId } from '../../../properties/property.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { QUICK_SHRINK_BUDGET, type RunCounterexample, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
+import { QUICK_SHRINK_BUDGET, type RunCounterexample, SKIP_EARLY_FAULT_PASS, shrink } from '../shrinking/shrink.ts';
 import { addBlocks, type BlockResult, EMPTY_BLOCK, type FailingRun, failingRunsOf } from './block-result.ts';
 import { Campaign, type CampaignPlan, inputOf, WITHOUT_HASHES } from './campaign.ts';
 
@@ -39,7 +39,7 @@ const BLOCK_RUNS = 500;
  * Makes the runs of all parts. It yields the number of runs after each block, and a caller that sends `true` back interrupts it. The
  * caller has counterexamples for the properties in `alreadyViolated`, so their failing runs are not shrunk.
  */
-export function* sampling<Act, Scenario extends AnyScenario>(
+export function* makingSampleRuns<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   parts: readonly SamplePart<Act, Scenario>[],
   alreadyViolated: readonly PropertyId[] = [],
@@ -104,11 +104,11 @@ function counterexampleOf<Act, Scenario extends AnyScenario>(
   let shrunk: RunCounterexample<Act, Scenario> | undefined;
   try {
     // A costly last pass would try to shorten the run by adding an early fault. Without that pass, the run may stay longer.
-    shrunk = shrink(system, input, property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
+    shrunk = shrink(system, input, property, SKIP_EARLY_FAULT_PASS, QUICK_SHRINK_BUDGET);
   } catch (error) {
     if (!isLimit(error)) throw error;
     /** The failing run has stayed within the limit before, and a budget of one run repeats only that run. */
-    shrunk = shrink(system, input, property, WITHOUT_POLISH, 1);
+    shrunk = shrink(system, input, property, SKIP_EARLY_FAULT_PASS, 1);
   }
   if (shrunk === undefined) throw new Error(`run ${run} of ${system.name} violated ${property} once and not again`);
   return shrunk;

@@ -10,11 +10,11 @@ import { type CorpusSchedule, rerunSchedule } from '../failures/corpus.ts';
 import { type FoundFailure, shortestFailures } from '../shrinking/shortest-failures.ts';
 import type { BlockResult } from './block-result.ts';
 import type { CampaignPlan } from './campaign.ts';
-import type { RunJobs } from './jobs.ts';
+import type { CampaignJobRunner } from './jobs.ts';
 import { blocksOf, itemsOfShard, type ShardPosition } from './parts.ts';
 import { type BlockOptions, runBlocks } from './run-blocks.ts';
 
-export interface Searched {
+export interface CampaignOutput {
   readonly result: CampaignResult;
   readonly found: readonly FoundFailure[];
   /** The user has stopped the campaign before all runs were done. */
@@ -34,13 +34,13 @@ const DEFAULT_BLOCK_RUNS = 5_000;
 
 /** Makes `runs` runs of the plan as jobs of the runner. A property passes only if the runs have exercised it at least `minimum` times. */
 export async function searchCampaign<Act, Scenario extends AnyScenario>(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   system: System<Act, Scenario>,
   plan: CampaignPlan<Act, Scenario>,
   runs: number,
   minimum: number,
   options: CampaignOptions<Act, Scenario> = {},
-): Promise<Searched> {
+): Promise<CampaignOutput> {
   const { corpus = [], part, shortening } = options;
   const corpusResults = corpus.map((schedule) => rerunSchedule(system, schedule));
   const allBlocks = blocksOf({ runs, blockRuns: options.blockRuns ?? DEFAULT_BLOCK_RUNS });

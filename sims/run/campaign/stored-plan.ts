@@ -6,7 +6,7 @@
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { refusedWith } from '../../../model/json/schema-problems.ts';
+import { refusedWithZodIssues } from '../../../model/json/schema-problems.ts';
 import { type WarningRules, warningRulesSchema } from '../../../properties/results/remarks/index.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import type { CorpusSchedule } from '../failures/corpus.ts';
@@ -75,7 +75,7 @@ export function readPlan<Act, Scenario extends AnyScenario>(
 ): Parsed<ReadPlan<Act, Scenario>> {
   const result = planSchemaOf(kind).safeParse(value);
   if (!result.success)
-    return refusedWith(result.error.issues, 'give the events file of a campaign, as it was written', ['plan']);
+    return refusedWithZodIssues(result.error.issues, 'give the events file of a campaign, as it was written', ['plan']);
   const plan = result.data as StoredPlan<Act, Scenario>;
   const system = systemNamed(plan.draft, plan.act);
   if (!system.ok) return system;

@@ -2,7 +2,7 @@
  * A corpus is a set of saved failures that a campaign runs again as regression tests. This file runs one of them under today's draft.
  * Unlike a replay, it does not compare the run with the recorded steps. It only asks whether the run violates a required property.
  */
-import { draftWord } from '../../../model/shell-word.ts';
+import { shellWordOfDraftName } from '../../../model/shell-word.ts';
 import type { CorpusResult } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { runWithChoices, traceUntilViolation } from '../run.ts';
@@ -31,7 +31,7 @@ export function rerunSchedule<Act, Scenario extends AnyScenario>(
   const counterexample = { run, violation, length: lengthOf(traceUntilViolation(run, violation), children) };
   /** The failure keeps the id of its saved file. That file may be of another draft, so the command names today's draft. */
   const failure = { ...failureOf(system, counterexample), id };
-  const replay = `finality replay ${id} --draft ${draftWord(system.name)}`;
+  const replay = `finality replay ${id} --draft ${shellWordOfDraftName(system.name)}`;
   const timeline = failureTimeline(system, run, violation);
   const summary = summaryOf(system as System, counterexample, null, failure);
   return { id, property, failure: { ...summary, replay, timeline } };

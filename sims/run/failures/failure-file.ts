@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
-import { refusedWith } from '../../../model/json/schema-problems.ts';
+import { refusedWithZodIssues } from '../../../model/json/schema-problems.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import type { Migration, SystemKind } from '../systems/kind.ts';
 import { failureFields, type SavedRunFailure } from './failure.ts';
@@ -73,7 +73,7 @@ export function readFailure<Act, Scenario extends AnyScenario>(
   if (!format.ok) return format;
   const result = failureSchemaOf(kind).safeParse(migrated(Object(value), kind));
   if (!result.success)
-    return refusedWith(result.error.issues, 'restore the file as it was written; nothing in it is optional');
+    return refusedWithZodIssues(result.error.issues, 'restore the file as it was written; nothing in it is optional');
   const failure = result.data as SavedRunFailure<Act, Scenario>;
   const system = systemNamed(failure.draft);
   if (!system.ok) return system;

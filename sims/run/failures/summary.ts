@@ -1,5 +1,5 @@
 /** This file puts a counterexample into words for a report: the violated rule, the steps that led to it, and the command that replays it. */
-import { draftWord } from '../../../model/shell-word.ts';
+import { shellWordOfDraftName } from '../../../model/shell-word.ts';
 import type { Property, PropertyId } from '../../../properties/property.ts';
 import type { FailureSummary, ScheduleStep } from '../../../properties/results/result.ts';
 import { scheduleOf, violationLines } from '../../../properties/sentences.ts';
@@ -17,7 +17,7 @@ export function summaryOf(
 ): FailureSummary {
   const { rule, clauses } = propertyOf(system, violation.property);
   /** A failure file may not load a user's draft file by itself, so the command has to name that file. */
-  const draftOption = system.replayedUnder === null ? '' : ` --draft ${draftWord(system.replayedUnder)}`;
+  const draftOption = system.replayedUnder === null ? '' : ` --draft ${shellWordOfDraftName(system.replayedUnder)}`;
   return {
     id: failure.id,
     property: violation.property,

@@ -23,7 +23,7 @@ export interface ObservationSubject {
 /** The field `composite` of an observation has the name of its act, also if that act is a task or a saga. */
 export type SubjectNames = Pick<Observation, 'composite' | 'party'> & Pick<ObservationSubject, 'child'>;
 
-export abstract class Alphabet {
+export abstract class ObservationCodec {
   /** This monitor checks all properties at once. */
   readonly jointMonitor: JointMonitor;
   readonly observationIds = new ObservationIds();

@@ -59,7 +59,7 @@ export class OnlineMonitors extends RunVerdicts {
   }
 
   /** Returns, for each act, what the monitors would say if that act had the observation with this id now. No state changes. */
-  effectsIfObserved(id: number): readonly JointVerdict[] {
+  verdictsIfObserved(id: number): readonly JointVerdict[] {
     const { monitor, observationIds } = this;
     return [...this.globalStates].map((globalState) => {
       monitor.step(globalState, INITIAL_STATE, id, observationIds.all[id] as AbstractObservation);

@@ -9,11 +9,11 @@ import type { AnyScenario, Simulation, System } from '../../system.ts';
 import { ReplayedChoices } from '../choices.ts';
 import { Recorder } from '../observations/recorder.ts';
 import type { RunInput } from '../run.ts';
-import { compareLengths, type Length, lengthOf } from './length.ts';
+import { type CounterexampleLength, compareLengths, lengthOf } from './length.ts';
 
 /** A candidate is an input whose run violates the property. Its `tape` has only the choices that the run has read. */
 export interface Candidate<Act, Scenario extends AnyScenario> extends RunInput<Act, Scenario> {
-  readonly length: Length;
+  readonly length: CounterexampleLength;
   /** These are the system's further measures of the act and the scenario, such as the number of composites. Smaller is simpler. */
   readonly size: readonly number[];
   /** This object has served the candidate's run, so it knows how many choices the run has taken at each point. */
@@ -26,7 +26,7 @@ export interface Candidate<Act, Scenario extends AnyScenario> extends RunInput<A
  */
 interface KnownLengths {
   readonly traces: IntLists;
-  readonly lengths: Length[];
+  readonly lengths: CounterexampleLength[];
 }
 
 export class CandidateRunner<Act, Scenario extends AnyScenario> {
@@ -55,7 +55,7 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
    * The `budget` is a number of runs. Returns undefined if the budget is spent, if the run does not violate the property, or if it is longer than
    * `maxLength`.
    */
-  run(input: RunInput<Act, Scenario>, maxLength?: Length): Candidate<Act, Scenario> | undefined {
+  run(input: RunInput<Act, Scenario>, maxLength?: CounterexampleLength): Candidate<Act, Scenario> | undefined {
     if (this.remainingRuns-- <= 0) return undefined;
     const { act, scenario, tape } = input;
     const simulation = this.simulationOf(input);
@@ -75,7 +75,7 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
   }
 
   /** Many choice sequences give the same observations at other times. A length does not depend on times, so the key omits them. */
-  private lengthOfLatestRun(simulation: Simulation, act: Act, childCount: number): Length {
+  private lengthOfLatestRun(simulation: Simulation, act: Act, childCount: number): CounterexampleLength {
     const { observationIds: ids, composites, children } = this.recorder;
     const end = (simulation.violatedAt[this.propertyIndex] as number) + 1;
     const { traces, lengths } = this.knownLengths.get(simulation) ?? { traces: new IntLists(), lengths: [] };

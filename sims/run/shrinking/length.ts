@@ -3,7 +3,7 @@ import type { Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 
 /** Lengths are compared by their registry steps first, then by their injected faults, and then by the children of their acts. */
-export interface Length {
+export interface CounterexampleLength {
   readonly steps: number;
   readonly faults: number;
   readonly children: number;
@@ -15,7 +15,7 @@ const FAULT_TYPES: ReadonlySet<string> = new Set(['crashed', 'log.down', 'fault'
 const isFault = ({ type, step }: Observation): boolean =>
   FAULT_TYPES.has(type) || (type === 'stepped' && (step === 'fault' || step === 'crash'));
 
-export function lengthOf(traceUpToViolation: readonly Observation[], children: number): Length {
+export function lengthOf(traceUpToViolation: readonly Observation[], children: number): CounterexampleLength {
   return {
     steps: registrySteps(traceUpToViolation).length,
     faults: traceUpToViolation.filter(isFault).length,
@@ -24,6 +24,6 @@ export function lengthOf(traceUpToViolation: readonly Observation[], children: n
 }
 
 /** The result is negative if `one` is shorter than `other`. */
-export function compareLengths(one: Length, other: Length): number {
+export function compareLengths(one: CounterexampleLength, other: CounterexampleLength): number {
   return one.steps - other.steps || one.faults - other.faults || one.children - other.children;
 }

@@ -7,7 +7,7 @@ import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { type BlockResult, FAILING_RUNS_KEPT, type FailingRun, failingRunsOf } from '../campaign/block-result.ts';
 import { type CampaignPlan, inputOf } from '../campaign/campaign.ts';
-import type { RunJobs } from '../campaign/jobs.ts';
+import type { CampaignJobRunner } from '../campaign/jobs.ts';
 import { failureOf, type SavedRunFailure } from '../failures/failure.ts';
 import { summaryOf } from '../failures/summary.ts';
 import { type RunInput, runWithChoices } from '../run.ts';
@@ -43,7 +43,7 @@ const RUNS_TO_POLISH = 6;
  * counterexample of an earlier property also violates a later one, only that counterexample is shrunk for the later property.
  */
 export async function shortestFailures<Act, Scenario extends AnyScenario>(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   system: System<Act, Scenario>,
   plan: CampaignPlan<Act, Scenario>,
   total: BlockResult,
@@ -75,7 +75,7 @@ export async function shortestFailures<Act, Scenario extends AnyScenario>(
 
 /** Returns the shortest failure to which these failing runs of one property shrink. */
 export async function shortestFailureOf<Act, Scenario extends AnyScenario>(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   system: System<Act, Scenario>,
   plan: CampaignPlan<Act, Scenario>,
   failing: readonly FailingRun[],
@@ -85,7 +85,7 @@ export async function shortestFailureOf<Act, Scenario extends AnyScenario>(
 }
 
 async function shrinkAndPolish<Act, Scenario extends AnyScenario>(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   system: System<Act, Scenario>,
   plan: CampaignPlan<Act, Scenario>,
   failing: readonly FailingRun[],
@@ -104,7 +104,7 @@ function toShrinkAgain<Act, Scenario extends AnyScenario>(shrunk: Shrunk<Act, Sc
 
 /** Shrinks each run as a job. The shortest result comes first, and of two with the same length, that of the earlier run. */
 async function shrinkEach<Act, Scenario extends AnyScenario>(
-  runner: RunJobs,
+  runner: CampaignJobRunner,
   system: System<Act, Scenario>,
   property: PropertyId,
   runs: readonly ToShrink<Act, Scenario>[],

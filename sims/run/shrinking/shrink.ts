@@ -7,12 +7,12 @@ import type { AnyScenario, System } from '../../system.ts';
 import { type RunInput, type RunViolation, recordedRun, type SimulatedRunRecord } from '../run.ts';
 import { type Candidate, CandidateRunner } from './candidates.ts';
 import { minimizeChoices, weightOfChoices } from './delta-debugging.ts';
-import { compareLengths, type Length } from './length.ts';
+import { type CounterexampleLength, compareLengths } from './length.ts';
 
 export interface RunCounterexample<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
   readonly run: SimulatedRunRecord<Act, Scenario>;
   readonly violation: RunViolation;
-  readonly length: Length;
+  readonly length: CounterexampleLength;
 }
 
 /** A budget is the number of candidates that one shrinking may run. The quick budget takes a fraction of a second. */
@@ -20,7 +20,7 @@ const FULL_SHRINK_BUDGET = 12_000;
 export const QUICK_SHRINK_BUDGET = 800;
 
 /** This is the argument `polish` of `shrink` for a caller that skips the costly last pass. */
-export const WITHOUT_POLISH = false;
+export const SKIP_EARLY_FAULT_PASS = false;
 
 /**
  * Returns undefined if `start` does not violate the property. With `polish`, shrinking also tries to add an early fault that shortens

@@ -3,19 +3,19 @@
  * whose shape depends on the act, for example on the steps of a saga. So the machines are compiled once for each act, and kept here.
  */
 import { type Family, type FamilyDraft, findEditedTables } from '../../../model/family/family.ts';
-import type { AnyScenario, SentDraft } from '../../system.ts';
-import { PlainSystem } from './plain-system.ts';
+import type { AnyScenario, DraftForThread } from '../../system.ts';
+import { SystemWithDefaults } from './plain-system.ts';
 
 export abstract class FamilySystem<
   Draft extends FamilyDraft,
   Act,
   Scenario extends AnyScenario,
   Compiled,
-> extends PlainSystem<Act, Scenario> {
+> extends SystemWithDefaults<Act, Scenario> {
   readonly draft: Draft;
   readonly name: string;
   /** A worker thread gets the name of a built-in draft, or the whole of a draft that a user has written in a file. */
-  readonly sent: SentDraft;
+  readonly sent: DraftForThread;
   /** `finality replay` must be given the file of such a draft with `--draft`. For a built-in draft this is null. */
   readonly replayedUnder: string | null;
   protected abstract readonly family: Family<Draft, Act>;
@@ -35,7 +35,7 @@ export abstract class FamilySystem<
 
   /** Returns the draft with machines for this act. `family.needs` says which machines the act requires of a draft file. */
   draftFor(act: Act): Draft {
-    const hasMachinesForAct = findEditedTables(this.draft, this.family.needs(act)) !== undefined;
+    const hasMachinesForAct = findEditedTables(this.draft, this.family.cacheKeysOf(act)) !== undefined;
     return hasMachinesForAct ? this.draft : this.reloadDraftFor(act);
   }
 

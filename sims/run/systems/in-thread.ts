@@ -2,7 +2,7 @@
  * A job names its system by `System.sent`, which is plain data from which a worker thread builds the system again. That is impossible for
  * a user's model that contains functions. Such a system registers itself here, and its jobs are then done in the current thread.
  */
-import type { SentDraft, System } from '../../system.ts';
+import type { DraftForThread, System } from '../../system.ts';
 
 const systemsBySentDraft = new WeakMap<object, System>();
 
@@ -12,5 +12,5 @@ export function keepInThread(system: Pick<System, 'sent'>): void {
 }
 
 /** Returns the registered system of a job's draft, or undefined if the job may go to any thread. */
-export const systemInThread = (sent: SentDraft): System | undefined =>
+export const systemInThread = (sent: DraftForThread): System | undefined =>
   typeof sent === 'object' ? systemsBySentDraft.get(sent) : undefined;

@@ -5,7 +5,7 @@ import type { WitnessCount } from '../../../properties/results/result.ts';
 import type { AnyScenario } from '../../system.ts';
 import type { Counters } from '../counters.ts';
 
-export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
+export abstract class SystemWithDefaults<Act, Scenario extends AnyScenario> {
   /** These settings tell the monitors which switches a draft has. Only the monitors of composites read those, so any switches do. */
   readonly judgement: MonitorSettings = monitorSettingsFor(REFERENCE_SWITCHES);
 

@@ -3,9 +3,9 @@
  * draft, its *original*. The same choices are run under the original. If that run violates nothing, the first observation in which the
  * two runs differ shows where the change takes effect, and the report says what the original does there instead.
  */
-import { placeOfKey } from '../../../model/machine/statechart.ts';
+import { dottedPathOfStateKey } from '../../../model/machine/statechart.ts';
 import type { Observation } from '../../../model/observation.ts';
-import type { Parting as Divergence, Timeline } from '../../../properties/results/timeline.ts';
+import type { DraftDivergence as Divergence, Timeline } from '../../../properties/results/timeline.ts';
 import { stepInWords } from '../../../properties/step-in-words.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { runWithChoices, type SimulatedRunRecord, violatesNothing } from '../run.ts';
@@ -81,5 +81,5 @@ function stateAfter<Act, Scenario extends AnyScenario>(
 ): { readonly state?: string } {
   const afterStep = partyStatesUpTo(seq, system, run).find(({ to }) => to > seq);
   const found = afterStep?.parties.find((each) => each.party === party);
-  return found === undefined ? {} : { state: placeOfKey(found.table.keys[found.state] ?? '[]') };
+  return found === undefined ? {} : { state: dottedPathOfStateKey(found.table.keys[found.state] ?? '[]') };
 }

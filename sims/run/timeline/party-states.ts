@@ -2,7 +2,7 @@
  * This file prepares the state machines that a timeline shows. An engine knows the state of a party only as a number in the transition
  * table of the party's machine. A timeline needs the name of each state, and a chart of the part of the machine that the run has visited.
  */
-import { placeOfKey, stateDiagramOf } from '../../../model/machine/statechart.ts';
+import { dottedPathOfStateKey, stateDiagramOf } from '../../../model/machine/statechart.ts';
 import { MachineRefused, type MachineTable } from '../../../model/machine/table.ts';
 import type { TimelineChart } from '../../../properties/results/timeline.ts';
 import type { Machines } from '../../../properties/timeline.ts';
@@ -21,10 +21,10 @@ export interface StatesAfterStep {
 }
 
 /** Returns a name such as `PREPARED.HOLD`. A table has each state as a JSON key, from which that name is read. */
-export const nameOfState = ({ table, state }: PartyState): string => placeOfKey(table.keys[state] ?? '[]');
+export const nameOfState = ({ table, state }: PartyState): string => dottedPathOfStateKey(table.keys[state] ?? '[]');
 
 /** Returns the name of each party's state after each step, and a function that gives the chart of a party's machine. */
-export function machinesOf(steps: readonly StatesAfterStep[]): Machines {
+export function machinesForTimeline(steps: readonly StatesAfterStep[]): Machines {
   const tablesByParty = new Map<string, MachineTable>();
   const visitedStates = new Map<MachineTable, Set<number>>();
   for (const { party, table, state } of steps.flatMap(({ parties }) => parties)) {
@@ -53,7 +53,7 @@ export function machinesOf(steps: readonly StatesAfterStep[]): Machines {
  */
 function chartAround(table: MachineTable, visited: readonly number[]): TimelineChart | undefined {
   try {
-    const { states, arrows } = stateDiagramOf(table.partFrom(visited));
+    const { states, arrows } = stateDiagramOf(table.subTableOfStates(visited));
     return { role: table.role, states, arrows: arrows.filter(({ from, to }) => from !== to) };
   } catch (error) {
     if (error instanceof MachineRefused) return undefined;

@@ -9,7 +9,7 @@ import type { AnyScenario, System } from '../../system.ts';
 import { ReplayedChoices } from '../choices.ts';
 import { type RunViolation, type SimulatedRunRecord, traceUntilViolation } from '../run.ts';
 import { noReturnInTimeline } from './no-return.ts';
-import { machinesOf, type StatesAfterStep } from './party-states.ts';
+import { machinesForTimeline, type StatesAfterStep } from './party-states.ts';
 
 export function runTimeline<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
@@ -27,7 +27,7 @@ export function runTimeline<Act, Scenario extends AnyScenario>(
     // `judgement` has the settings of the monitors, such as the draft's switches.
     judgement: system.judgement,
     clock: 'ms',
-    ...(states.some(({ parties }) => parties.length > 0) && { machines: machinesOf(states) }),
+    ...(states.some(({ parties }) => parties.length > 0) && { machines: machinesForTimeline(states) }),
     // The first observation of each step gets the step's stimulus as its reason.
     reasons: new Map(run.steps.map(({ from, stimulus }) => [from, stimulus])),
   });

@@ -2,11 +2,11 @@
  * This file lists the entries that a fault plan for a composite may have. For each field, it says which values are
  * allowed, and from which of them a random plan is drawn. docs/generated/plan-entries.md says what each entry does.
  */
-import { type Act, groupOf, resized, withChildren } from '../../composite/act.ts';
-import { SECOND } from '../../composite/engine-observation-ids.ts';
-import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
+import { type Act, actWithPreparingCopies, groupOf, withChildren } from '../../composite/act.ts';
+import { SECOND_COORDINATOR_NAME } from '../../composite/engine-observation-ids.ts';
+import { type EntryKind, integersFromOneTo, oneOf, ordinalField, wholeNumber } from '../../simulator/plan-language.ts';
 
-export const AT_LOG_CALL = [
+export const LOG_CALL_FAULT_NAMES = [
   'log reply lost',
   'log request lost',
   'log refuses without value',
@@ -16,7 +16,7 @@ export const AT_LOG_CALL = [
  * These faults meet a prepare. The `store` has the used handles of a sink. The last three present something that does
  * not match the child's handle: another effect, another list of children, or the coordinator's handle.
  */
-export const AT_SINK = [
+export const PREPARE_FAULT_NAMES = [
   'prepare refused',
   'store down',
   'provider posts at once',
@@ -61,9 +61,9 @@ export type CountedFault = Readonly<
   | { fault: 'partition'; link: Link; nth: number; forMs: number }
   | { fault: 'log request delayed' | 'log reply delayed'; party: string; nth: number; delayMs: number }
   | { fault: 'log unreachable' | 'log down'; party: string; nth: number; forMs: number }
-  | { fault: Of<typeof AT_LOG_CALL> | 'log gone'; party: string; nth: number }
+  | { fault: Of<typeof LOG_CALL_FAULT_NAMES> | 'log gone'; party: string; nth: number }
   | { fault: 'clock skew'; party: string; timer: string; nth: number; factor: 0.1 | 0.5 | 2 }
-  | { fault: Of<typeof AT_SINK> | 'post refused'; child: string; nth: number }
+  | { fault: Of<typeof PREPARE_FAULT_NAMES> | 'post refused'; child: string; nth: number }
 >;
 
 /** A timed fault comes from outside at `atMs`, whatever the parties are doing. */
@@ -106,7 +106,7 @@ const namesOf = (children: Act['children']): readonly string[] => children.map((
 export function withPreparing(act: Act, count: number): Act {
   const declared = preparingIn(act).length;
   if (count <= declared) return withChildren(act, (index) => index < count || index >= declared);
-  const copies = resized(act, count).children.slice(declared, count);
+  const copies = actWithPreparingCopies(act, count).children.slice(declared, count);
   return { ...act, children: act.children.toSpliced(declared, 0, ...copies) };
 }
 
@@ -123,8 +123,11 @@ export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogu
   // `oneOf` takes the allowed values, and then the drawn ones. A value that is listed twice is drawn twice as often.
   const child = oneOf(allChildren, children);
   const preparingChild = oneOf(namesOf(preparingIn(largest)), namesOf(preparingIn(act)));
-  const party = oneOf(['coordinator', ...allChildren, SECOND], ['coordinator', 'coordinator', ...children]);
-  const allLinks = [...linksOf('coordinator', allChildren), ...linksOf(SECOND, allChildren)];
+  const party = oneOf(
+    ['coordinator', ...allChildren, SECOND_COORDINATOR_NAME],
+    ['coordinator', 'coordinator', ...children],
+  );
+  const allLinks = [...linksOf('coordinator', allChildren), ...linksOf(SECOND_COORDINATOR_NAME, allChildren)];
   const link = oneOf(allLinks, linksOf('coordinator', children));
   const timer = oneOf(timers, ['reservation', 'reservation', 'deadline', ...timers]);
   const [delayMs, atMs, forMs] = [duration(DELAYS), duration(MOMENTS), duration(OUTAGES)];
@@ -143,19 +146,19 @@ export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogu
     mostDrawn: 1,
   });
   return [
-    faults(8, ['crash'], { party, afterStep: ordinal(7), forMs }),
-    faults(6, ['message lost'], { link, nth: ordinal(3) }),
-    faults(8, ['message delayed'], { link, nth: ordinal(3), delayMs }),
-    faults(4, ['message duplicated'], { link, nth: ordinal(3), delayMs }),
-    faults(3, ['partition'], { link, nth: ordinal(3), forMs }),
-    faults(10, ['log request delayed'], { party, nth: ordinal(3), delayMs }),
-    faults(6, ['log reply delayed'], { party, nth: ordinal(3), delayMs }),
-    faults(4, ['log unreachable', 'log down'], { party, nth: ordinal(3), forMs }),
-    faults(12, AT_LOG_CALL, { party, nth: ordinal(3) }),
-    faults(1, ['log gone'], { party, nth: ordinal(6) }),
-    faults(6, ['clock skew'], { party, timer, nth: ordinal(1), factor: oneOf([0.1, 0.5, 2]) }),
-    faults(2, AT_SINK, { child, nth: ordinal(2) }),
-    faults(4, ['post refused'], { child, nth: ordinal(2) }),
+    faults(8, ['crash'], { party, afterStep: ordinalField(7), forMs }),
+    faults(6, ['message lost'], { link, nth: ordinalField(3) }),
+    faults(8, ['message delayed'], { link, nth: ordinalField(3), delayMs }),
+    faults(4, ['message duplicated'], { link, nth: ordinalField(3), delayMs }),
+    faults(3, ['partition'], { link, nth: ordinalField(3), forMs }),
+    faults(10, ['log request delayed'], { party, nth: ordinalField(3), delayMs }),
+    faults(6, ['log reply delayed'], { party, nth: ordinalField(3), delayMs }),
+    faults(4, ['log unreachable', 'log down'], { party, nth: ordinalField(3), forMs }),
+    faults(12, LOG_CALL_FAULT_NAMES, { party, nth: ordinalField(3) }),
+    faults(1, ['log gone'], { party, nth: ordinalField(6) }),
+    faults(6, ['clock skew'], { party, timer, nth: ordinalField(1), factor: oneOf([0.1, 0.5, 2]) }),
+    faults(2, PREPARE_FAULT_NAMES, { child, nth: ordinalField(2) }),
+    faults(4, ['post refused'], { child, nth: ordinalField(2) }),
     faults(3, AT_CHILD, { child, atMs }),
     faults(3, ['legal stop'], { child: preparingChild, atMs }),
     faults(2, BY_OPERATOR, { child: preparingChild, atMs }),
@@ -166,6 +169,6 @@ export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogu
     ...SWITCHES.map((name) => setting([name])),
     setting(SECOND_COMPOSITES, { atMs }),
     setting(['second coordinator'], { atMs }),
-    setting(['children'], { count: wholeNumber(1, declared + MOST_ADDED_CHILDREN, oneTo(declared + 2)) }),
+    setting(['children'], { count: wholeNumber(1, declared + MOST_ADDED_CHILDREN, integersFromOneTo(declared + 2)) }),
   ];
 }

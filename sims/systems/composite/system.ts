@@ -10,8 +10,8 @@ import {
   type TablesAfterRun,
   unexercisedChangeText,
 } from '../../../model/composite/changed-transitions.ts';
-import { type Draft, originalsOf, parseDraft } from '../../../model/composite/draft.ts';
-import { type InputProblem, mapped } from '../../../model/input.ts';
+import { type Draft, draftsToCompareWith, parseDraft } from '../../../model/composite/draft.ts';
+import { type InputProblem, mapParsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { type MonitorSettings, monitorSettingsFor, PROPERTY_IDS, type Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
@@ -24,8 +24,8 @@ import type { Counters } from '../../run/counters.ts';
 import type { Recorder } from '../../run/observations/recorder.ts';
 import type { RunInput } from '../../run/run.ts';
 import type { SystemKind } from '../../run/systems/kind.ts';
-import type { NoReturn } from '../../run/timeline/no-return.ts';
-import { type CampaignFault, faultUse, type SentDraft, type System } from '../../system.ts';
+import type { PointOfNoReturn } from '../../run/timeline/no-return.ts';
+import { type CampaignFault, type DraftForThread, faultUse, type System } from '../../system.ts';
 import { compositeNoReturn } from './model-checked/no-return.ts';
 import { canComeUp, isLeftOut, isRequired } from './required.ts';
 import { Simulator } from './simulated/simulator.ts';
@@ -43,7 +43,7 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
   readonly draft: Draft;
   readonly name: string;
   /** A worker thread builds this system again from this data. */
-  readonly sent: SentDraft;
+  readonly sent: DraftForThread;
   readonly replayedUnder: string | null;
   readonly failureFile = FAILURE_FILE;
   readonly properties = PROPERTIES;
@@ -118,13 +118,13 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
   noReturn(
     { act, scenario }: Pick<RunInput<Act, CompositeScenario>, 'act' | 'scenario'>,
     trace: readonly Observation[],
-  ): NoReturn {
+  ): PointOfNoReturn {
     return compositeNoReturn(this.draft, act, scenario, trace);
   }
 
   /** Returns the drafts that this one changes. A report shows what they do in a failing run. */
   originals(): readonly CompositeSystem[] {
-    this.knownOriginals ??= originalsOf(this.draft).map((draft) => new CompositeSystem(draft));
+    this.knownOriginals ??= draftsToCompareWith(this.draft).map((draft) => new CompositeSystem(draft));
     return this.knownOriginals;
   }
 
@@ -198,7 +198,7 @@ export const COMPOSITE: SystemKind<Act, CompositeScenario> = {
   act: actSchema,
   scenario: scenarioSchema,
   propertyIds: PROPERTY_IDS,
-  named: (name) => mapped(parseDraft(name), (draft) => new CompositeSystem(draft)),
+  named: (name) => mapParsed(parseDraft(name), (draft) => new CompositeSystem(draft)),
   misfit(system: System<Act, CompositeScenario>, act: Act, scenario: CompositeScenario): InputProblem | undefined {
     const { draft } = system as CompositeSystem;
     const problem = whyNotSimulable(act, draft.switches.profile);

@@ -2,7 +2,7 @@
  * A check is inconclusive if a required property was never exercised, or if a requested fault never happened. For some tasks
  * that is unavoidable, such as a task without effects. This file says which properties and faults cannot come up for a task.
  */
-import { isProvenInapplicable } from '../../../model/delegation/vocabulary.ts';
+import { cancelLeavesNoEffects } from '../../../model/delegation/vocabulary.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import type { Delegation } from './delegation.ts';
 import type { DelegationFaults } from './scenario.ts';
@@ -17,7 +17,8 @@ export function whyCannotComeUp(id: PropertyId, delegation: Delegation): string 
   // These count the effects that the organization makes itself, that need approval, and that it hands to its delegates.
   const { own, approved, byDelegates } = delegation.effects;
   if (id === 'GATE-APPROVAL' && approved === 0) return 'no call of the task needs approval';
-  if (isProvenInapplicable(delegation) && !ALWAYS.includes(id)) return 'the gate does not apply to this task (GATE-14)';
+  if (cancelLeavesNoEffects(delegation) && !ALWAYS.includes(id))
+    return 'the gate does not apply to this task (GATE-14)';
   return own + byDelegates === 0 && WITH_EFFECTS.includes(id) ? 'the task has no effects' : null;
 }
 
@@ -27,6 +28,6 @@ const OF_CALLS: readonly (keyof DelegationFaults)[] = ['idleCall', 'lateAnswer',
 /** Whether a fault can happen to this task at all. */
 export function canHappenIn(fault: keyof DelegationFaults, delegation: Delegation): boolean {
   const { own, byDelegates } = delegation.effects;
-  if (fault === 'writeOff') return !isProvenInapplicable(delegation);
+  if (fault === 'writeOff') return !cancelLeavesNoEffects(delegation);
   return own + byDelegates > 0 || !OF_CALLS.includes(fault);
 }

@@ -11,11 +11,11 @@ import type { Role } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { Property } from '../../../properties/property.ts';
-import { Alphabet, type ObservationSubject, type SubjectNames } from '../../run/observations/alphabet.ts';
+import { ObservationCodec, type ObservationSubject, type SubjectNames } from '../../run/observations/alphabet.ts';
 import { type Delegation, taskName } from './delegation.ts';
-import { ROLES, type TaskTimer, timersOf } from './timing.ts';
+import { TASK_PARTY_ROLES, type TaskTimer, timersOf } from './timing.ts';
 
-export class CompiledDelegation extends Alphabet {
+export class CompiledDelegation extends ObservationCodec {
   readonly delegation: Delegation;
   readonly delegator: MachineTable;
   readonly organization: MachineTable;
@@ -37,7 +37,7 @@ export class CompiledDelegation extends Alphabet {
     this.organization = new Table(delegationMachineOf(draft, delegation, 'organization'));
     this.timers = timersOf(draft, delegation).map((timer) => ({
       ...timer,
-      fired: this.observationId(ROLES[timer.side], { type: 'timer.fired', timer: timer.name }),
+      fired: this.observationId(TASK_PARTY_ROLES[timer.side], { type: 'timer.fired', timer: timer.name }),
     }));
   }
 
@@ -63,7 +63,7 @@ export class CompiledDelegation extends Alphabet {
   }
 
   /** Returns the id of the observation that begins every trace of this task. */
-  delegated(): number {
+  idOfTaskDelegated(): number {
     const { taskClass, organization, hasSharedCoordinator, effects } = this.delegation;
     const { own, byDelegates } = effects;
     return this.observationId('engine', {

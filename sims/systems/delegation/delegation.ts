@@ -1,10 +1,10 @@
 /** A `Delegation` is what the engines need to know of a delegated task. This file extracts it from the user's task document. */
 import type { TaskEffectCounts } from '../../../model/delegation/calls.ts';
 import type { TaskDocument } from '../../../model/delegation/task-document.ts';
-import type { Applicability, Offer } from '../../../model/delegation/vocabulary.ts';
+import type { GateApplicability, OrganizationCapabilities } from '../../../model/delegation/vocabulary.ts';
 
 /** The inherited fields say whether the gate applies (`taskClass`, `hasSharedCoordinator`), and whether one call both cancels and compensates. */
-export interface Delegation extends Applicability, Offer {
+export interface Delegation extends GateApplicability, OrganizationCapabilities {
   readonly taskId: string;
   readonly organization: string;
   /** How many effects the organization makes itself, how many need approval, and how many it hands to its delegates. */

@@ -2,9 +2,14 @@
  * This file lists the entries that a fault plan for a delegated task may have. docs/generated/plan-entries.md says
  * what each does.
  */
-import { APPROVAL_FLAWS, type ApprovalFlaw, FLAWS, type Flaw } from '../../../model/delegation/vocabulary.ts';
-import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
-import { CALL, ROLES } from './timing.ts';
+import {
+  APPROVAL_FLAWS,
+  type ApprovalFlaw,
+  EVIDENCE_FLAWS,
+  type EvidenceFlaw,
+} from '../../../model/delegation/vocabulary.ts';
+import { type EntryKind, integersFromOneTo, oneOf, ordinalField, wholeNumber } from '../../simulator/plan-language.ts';
+import { CALL_DURATION_MS, TASK_PARTY_ROLES } from './timing.ts';
 
 const LINKS = ['delegator -> organization', 'organization -> delegator'] as const;
 /** With `answer follows the end`, a late answer comes right after the end of the task. */
@@ -23,7 +28,7 @@ type Link = Of<typeof LINKS>;
 
 /** These faults are placed by counting: at the `nth` message or call of their kind, or after so many messages. */
 export type CountedTaskFault = Readonly<
-  | { fault: 'crash'; party: Of<typeof ROLES>; afterMessage: number; forMs: number }
+  | { fault: 'crash'; party: Of<typeof TASK_PARTY_ROLES>; afterMessage: number; forMs: number }
   | { fault: 'message lost'; link: Link; nth: number }
   | { fault: 'message delayed' | 'message duplicated'; link: Link; nth: number; delayMs: number }
   | { fault: 'partition'; link: Link; nth: number; forMs: number }
@@ -34,7 +39,7 @@ export type CountedTaskFault = Readonly<
 /** These faults happen at a time, whatever the two parties are doing then. */
 export type TimedTaskFault = Readonly<
   | { fault: 'cancel' | Of<typeof FAILURES | typeof JOB_REQUESTS | typeof RARE_EVENTS>; atMs: number }
-  | { fault: Of<typeof FORGERIES>; flaw: Flaw; atMs: number }
+  | { fault: Of<typeof FORGERIES>; flaw: EvidenceFlaw; atMs: number }
   | { fault: 'wrong approval'; flaw: ApprovalFlaw; atMs: number }
 >;
 
@@ -64,19 +69,19 @@ const faults = (
 /** A field `ordinalField(n)` is drawn from 1 to n. Most drawn plans get the entry that `isUsual`. */
 export const TASK_ENTRY_KINDS: readonly EntryKind[] = [
   { ...faults(1, ['cancel'], { atMs: afterStart(WHILE_IT_RUNS) }), isUsual: true },
-  faults(3, ['crash'], { party: oneOf(ROLES), afterMessage: ordinal(4), forMs }),
-  faults(5, ['message lost'], { link, nth: ordinal(5) }),
-  faults(5, ['message delayed'], { link, nth: ordinal(5), delayMs }),
-  faults(5, ['message duplicated'], { link, nth: ordinal(5), delayMs }),
-  faults(2, ['partition'], { link, nth: ordinal(5), forMs }),
-  faults(3, ['work delayed'], { nth: ordinal(4), delayMs }),
-  faults(3, WORK_FAULTS, { nth: ordinal(2) }),
-  faults(2, REFUSALS, { nth: ordinal(3) }),
+  faults(3, ['crash'], { party: oneOf(TASK_PARTY_ROLES), afterMessage: ordinalField(4), forMs }),
+  faults(5, ['message lost'], { link, nth: ordinalField(5) }),
+  faults(5, ['message delayed'], { link, nth: ordinalField(5), delayMs }),
+  faults(5, ['message duplicated'], { link, nth: ordinalField(5), delayMs }),
+  faults(2, ['partition'], { link, nth: ordinalField(5), forMs }),
+  faults(3, ['work delayed'], { nth: ordinalField(4), delayMs }),
+  faults(3, WORK_FAULTS, { nth: ordinalField(2) }),
+  faults(2, REFUSALS, { nth: ordinalField(3) }),
   faults(1, FAILURES, { atMs: afterStart(WHILE_IT_RUNS) }),
   faults(2, JOB_REQUESTS, { atMs }),
   ...RARE_EVENTS.map((name) => faults(1, [name], { atMs })),
-  faults(2, FORGERIES, { flaw: oneOf(FLAWS), atMs }),
+  faults(2, FORGERIES, { flaw: oneOf(EVIDENCE_FLAWS), atMs }),
   faults(2, ['wrong approval'], { flaw: oneOf(APPROVAL_FLAWS), atMs }),
   // `CALL_DURATION_MS` is the time that one call of the organization takes.
-  faults(1, ['organization gone'], { atMs: oneOf(oneTo(7).map((calls) => calls * CALL)) }),
+  faults(1, ['organization gone'], { atMs: oneOf(integersFromOneTo(7).map((calls) => calls * CALL_DURATION_MS)) }),
 ];

@@ -4,27 +4,27 @@
  * is modelled as the only child, so here a view is a whole state.
  */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
-import type { Summary } from '../../prover/attempt.ts';
+import type { ViewSummarizer } from '../../prover/attempt.ts';
 import { crossCheckOf } from '../../prover/cross-check.ts';
-import type { Provable } from '../../prover/provable.ts';
+import type { ProverInput } from '../../prover/provable.ts';
 import { childStatePaths } from '../../prover/views/view-words.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_BOUNDS } from './model-checked/bounds.ts';
-import { SAFETY, searchableTask } from './model-checked/verification.ts';
+import { searchableTask, TASK_SAFETY_PROPERTIES } from './model-checked/verification.ts';
 import { DELEGATION_SCENARIOS } from './scenario.ts';
 import { DelegationSystem } from './system.ts';
 
 /** Only these properties, which say when the budget may be released, are proved. */
-const RELEASE = SAFETY.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
+const RELEASE = TASK_SAFETY_PROPERTIES.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
 
 /** The report lists the states that the obligation can have for each state of the budget. Both are parallel regions of the delegator's machine. */
-const summarize: Summary = (states, view) => {
+const summarize: ViewSummarizer = (states, view) => {
   const paths = childStatePaths(states, view).map((path) => path.split('.'));
   const stateOf = (region: string): string => paths.find(([name]) => name === region)?.at(-1) ?? 'absent';
   return [`budget ${stateOf('budget')}, the obligation`, stateOf('obligation')];
 };
 
-export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[]): Provable {
+export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[]): ProverInput {
   const searches = tasks.map((task) => ({
     name: `all faults of the task ${task.taskId}`,
     searched: searchableTask(draft, task, DELEGATION_BOUNDS),

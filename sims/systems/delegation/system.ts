@@ -6,7 +6,7 @@ import * as z from 'zod';
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import { type DelegationDraft, GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { DELEGATION_PROPERTY_NAMES } from '../../../model/delegation/property-names.ts';
-import { mapped } from '../../../model/input.ts';
+import { mapParsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { Property } from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../properties/registry.ts';
@@ -120,5 +120,5 @@ export const DELEGATION: SystemKind<Delegation, DelegationScenario> = {
   act: delegationSchema,
   scenario: delegationScenarioSchema,
   propertyIds: DELEGATION_PROPERTY_NAMES,
-  named: (name) => mapped(GATE_FAMILY.parse(name), (draft) => new DelegationSystem(draft)),
+  named: (name) => mapParsed(GATE_FAMILY.parse(name), (draft) => new DelegationSystem(draft)),
 };

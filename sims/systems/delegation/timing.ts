@@ -1,7 +1,7 @@
 /** This file says how long everything takes in a simulated run of a delegated task, in milliseconds, and which timers there are. */
 import type { DelegatorEvent } from '../../../model/delegation/delegator-events.ts';
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
-import { needsOfTask, type Task } from '../../../model/delegation/machines.ts';
+import { cacheKeysOfTask, type Task } from '../../../model/delegation/machines.ts';
 import type { OrganizationEvent } from '../../../model/delegation/organization-events.ts';
 import { editedTablesOf } from '../../../model/family/family.ts';
 
@@ -9,7 +9,7 @@ import { editedTablesOf } from '../../../model/family/family.ts';
 export type TaskSide = 0 | 1;
 export const DELEGATOR: TaskSide = 0;
 export const ORGANIZATION: TaskSide = 1;
-export const ROLES = ['delegator', 'organization'] as const;
+export const TASK_PARTY_ROLES = ['delegator', 'organization'] as const;
 
 /** A message takes this long unless it is delayed. */
 export const LATENCY = 10;
@@ -20,22 +20,22 @@ const ESCALATION_ANSWER_MS = 6_000;
 /** A person takes this long for each request for approval. */
 const APPROVAL = 80;
 /** A call of the organization takes this long to have its effect. */
-export const CALL = 60;
+export const CALL_DURATION_MS = 60;
 /** The organization takes this long to complete the task after its calls. */
 const FINISHING = 30;
 /** A run is quiet, and ends, once it has made no progress for this long. */
-export const QUIET = 30_000;
+export const QUIET_AFTER_MS = 30_000;
 
 /**
  * No party sends these events: they are the effects of calls, the end of the work, and the answers of people. Each row has the
  * party, the event, and its delay from the moment at which that party's machine is ready to handle it.
  */
 export const AUTOMATIC_EVENTS: readonly (readonly [TaskSide, DelegatorEvent | OrganizationEvent, number])[] = [
-  [ORGANIZATION, { type: 'CALL.lands' }, CALL],
+  [ORGANIZATION, { type: 'CALL.lands' }, CALL_DURATION_MS],
   // A call is `unseen` if the organization has not recorded it.
-  [ORGANIZATION, { type: 'CALL.lands.unseen' }, CALL],
+  [ORGANIZATION, { type: 'CALL.lands.unseen' }, CALL_DURATION_MS],
   // A delegate's call takes longer, because the work is first handed on.
-  [ORGANIZATION, { type: 'DELEGATES.land' }, 2 * CALL],
+  [ORGANIZATION, { type: 'DELEGATES.land' }, 2 * CALL_DURATION_MS],
   [ORGANIZATION, { type: 'DELEGATES.reverse', act: 'possible' }, 2 * LATENCY],
   [ORGANIZATION, { type: 'DELEGATES.report' }, LATENCY],
   [ORGANIZATION, { type: 'APPROVAL' }, APPROVAL],
@@ -68,11 +68,11 @@ export interface TaskTimer {
   readonly duration: number | undefined;
 }
 
-/** Returns the delegator's two built-in timers, and then those that a draft file adds. `needsOfTask` is the key of the file's machines for this task. */
+/** Returns the delegator's two built-in timers, and then those that a draft file adds. `cacheKeysOfTask` is the key of the file's machines for this task. */
 export function timersOf(draft: DelegationDraft, task: Task): readonly TaskTimer[] {
   const durations = new Map(Object.entries({ ...DURATIONS, ...draft.written?.durations }));
   const builtIn = Object.keys(DURATIONS).map((name) => ({ name, of: 'delegator' }));
-  return [...builtIn, ...editedTablesOf(draft, needsOfTask(task)).timers].map(({ name, of }) => ({
+  return [...builtIn, ...editedTablesOf(draft, cacheKeysOfTask(task)).timers].map(({ name, of }) => ({
     name,
     side: of === 'delegator' ? DELEGATOR : ORGANIZATION,
     duration: durations.get(name),

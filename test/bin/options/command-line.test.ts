@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { commandLine } from '../../../bin/options/command-line.ts';
+import { splitCommandLine } from '../../../bin/options/command-line.ts';
 
 const words = (text: string) => text.split(' ').filter((word) => word !== '');
 const told = (text: string) => {
-  const { before, command } = commandLine(words(text));
+  const { before, command } = splitCommandLine(words(text));
   return [...before, ...command].join(' ');
 };
 

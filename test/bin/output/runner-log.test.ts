@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { defused } from '../../../bin/output/runner-log.ts';
+import { withGitHubCommandsEscaped } from '../../../bin/output/runner-log.ts';
 import { seedOr } from '../../search.ts';
 
 const PIECES = [
@@ -28,7 +28,7 @@ test('no line of a defused text is a command', async () => {
   const law = fc.property(
     texts,
     (text) =>
-      !defused(text)
+      !withGitHubCommandsEscaped(text)
         .split(/[\r\n]/)
         .some(isCommand),
   );
@@ -37,11 +37,11 @@ test('no line of a defused text is a command', async () => {
 
 test('JSON keeps its value', () => {
   const value = { said: '##[warning]a\n::warning::b' };
-  const text = defused(JSON.stringify(value, null, 2));
+  const text = withGitHubCommandsEscaped(JSON.stringify(value, null, 2));
   expect([JSON.parse(text), text.includes('##[')]).toEqual([value, false]);
 });
 
 test('other text stays as it is', () => {
   const text = 'Foo::Bar::baz\n::1 is loopback\n::selection { color: red }\n## [0.5.0]';
-  expect(defused(text)).toBe(text);
+  expect(withGitHubCommandsEscaped(text)).toBe(text);
 });

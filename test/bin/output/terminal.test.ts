@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { paint } from '../../../bin/output/terminal.ts';
+import { terminalColours } from '../../../bin/output/terminal.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -10,5 +10,5 @@ test.each([
 ])('with FORCE_COLOR=%s, red text in a pipe is %j', (value, painted) => {
   vi.stubEnv('NO_COLOR', undefined);
   vi.stubEnv('FORCE_COLOR', value);
-  expect(paint().red('text')).toBe(painted);
+  expect(terminalColours().red('text')).toBe(painted);
 });

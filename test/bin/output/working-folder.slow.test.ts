@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { packaged, STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 import { COMMAND } from '../../command.ts';
 import { KNOWN } from '../../known.ts';
 import { folder } from '../folder.ts';
@@ -17,9 +17,13 @@ const GONE = expect.stringContaining('the working folder has been removed');
 test('while it runs', KNOWN, async () => {
   const cwd = join(path, 'running');
   mkdirSync(cwd);
-  const sim = spawn(process.execPath, [...COMMAND, 'sim', STRICT_EXAMPLE, '--runs', '20000000', '--workers', '1'], {
-    cwd,
-  });
+  const sim = spawn(
+    process.execPath,
+    [...COMMAND, 'sim', STRICT_EXAMPLE_PATH, '--runs', '20000000', '--workers', '1'],
+    {
+      cwd,
+    },
+  );
   onTestFinished(() => void sim.kill('SIGKILL'));
   const ended = Promise.all([once(sim, 'exit'), text(sim.stderr)]);
   await vi.waitUntil(() => existsSync(join(cwd, '.finality', 'runs')), { timeout: 60_000 });
@@ -29,8 +33,8 @@ test('while it runs', KNOWN, async () => {
 });
 
 test.each([
-  ['sim', STRICT_EXAMPLE],
-  ['test', 'effects', packaged('examples/effects/checkout.effects.json')],
+  ['sim', STRICT_EXAMPLE_PATH],
+  ['test', 'effects', pathInPackage('examples/effects/checkout.effects.json')],
   ['gate', 'latest', '--write-policy', 'policies/policy.json'],
   ['init', 'hooks', 'typescript', '--module'],
 ])('before %s starts', (...args) => {

@@ -1,11 +1,11 @@
 /** Log and world over HTTP: what a provider's client meets, and what hostile requests do to it. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { HarnessServer } from '../../../conformance/harness/process/wire/harness-server.ts';
-import type { Served } from '../../../conformance/harness/process/wire/peer.ts';
+import type { ServedResponse } from '../../../conformance/harness/process/wire/peer.ts';
 
 let server: HarnessServer;
 let asked: { readonly method: string; readonly params: unknown }[] = [];
-let served: Served = { kind: 'result', result: {} };
+let served: ServedResponse = { kind: 'result', result: {} };
 
 beforeEach(async () => {
   asked = [];

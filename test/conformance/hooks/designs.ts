@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { LaunchContext } from '../../../conformance/kit/hooks/environment.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
-import { keyOf } from '../../../conformance/kit/sink/provider-key.ts';
+import { providerKeyOf } from '../../../conformance/kit/sink/provider-key.ts';
 
 /** Wider than the kit's type, because a mutant may say anything. */
 export type Said = string | { readonly outcome: string; readonly reference: string };
@@ -43,7 +43,7 @@ export class OnProvider {
   }
 
   name(call: HookCall): string {
-    return encodeURIComponent(call.reservationId || keyOf(call));
+    return encodeURIComponent(call.reservationId || providerKeyOf(call));
   }
 
   hold(call: HookCall, meanings = MADE, more: Form = {}): Promise<Said> {
@@ -99,7 +99,7 @@ export class Refunding extends OnProvider {
   reverse(call: HookCall, meanings: Meanings = {}, more: Form = {}, key = this.name(call)): Promise<Said> {
     const form = {
       ...call.act,
-      order: keyOf(call),
+      order: providerKeyOf(call),
       charge: call.parentReservationId || call.parentKey,
       ...more,
     };

@@ -3,8 +3,8 @@ import { execSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { connect } from '../../../conformance/kit/hooks/open.ts';
-import { sourceOf } from '../../../conformance/kit/hooks/source.ts';
-import { callWithTimeout, formOf } from '../../../conformance/kit/hooks/wire.ts';
+import { parseHooksTarget } from '../../../conformance/kit/hooks/source.ts';
+import { callWithTimeout, formOfHookCall } from '../../../conformance/kit/hooks/wire.ts';
 import { runConformance } from '../../../index.ts';
 import { fullRows } from '../../level.ts';
 import { CALL, opened, served } from './opened.ts';
@@ -20,7 +20,7 @@ test('each start has a secret of its own, which is hidden where the hooks print 
       response.writeHead(request.headers["finality-secret"] === secret ? 200 : 401, { reference: secret }).end(),
     ).listen(process.env.PORT, "127.0.0.1")`;
   const printed = vi.fn();
-  const { send, kill } = connect(sourceOf(`node -e '${program}'`), { printed });
+  const { send, kill } = connect(parseHooksTarget(`node -e '${program}'`), { printed });
   onTestFinished(kill);
   const first = await callWithTimeout(send, 'lookUp', CALL, 60_000);
   await kill();
@@ -48,21 +48,21 @@ test.each([
   /** With an empty cache, Go may compile for longer than a start may take. */
   if (command.startsWith('go run')) execSync(command.replace('go run', 'go build -o /dev/null'));
   const provider = vi.fn((_, response) => response.writeHead(201).end());
-  const { send, start, kill } = connect(sourceOf(command), { providerUrl: await served(provider) });
+  const { send, start, kill } = connect(parseHooksTarget(command), { providerUrl: await served(provider) });
   onTestFinished(kill);
   const url = await start();
   for (const headers of [{}, { 'finality-secret': '' }, { 'finality-secret': 'a guess' }])
-    expect((await fetch(`${url}/post`, { method: 'POST', headers, body: formOf(PAYMENT) })).status).toBe(401);
+    expect((await fetch(`${url}/post`, { method: 'POST', headers, body: formOfHookCall(PAYMENT) })).status).toBe(401);
   expect(provider).not.toHaveBeenCalled();
   expect(await callWithTimeout(send, 'post', PAYMENT, 60_000)).toMatchObject({ outcome: 'done' });
 
-  const withoutSecret = connect(sourceOf(`env -u FINALITY_HOOKS_SECRET ${command}`), { providerUrl: url });
+  const withoutSecret = connect(parseHooksTarget(`env -u FINALITY_HOOKS_SECRET ${command}`), { providerUrl: url });
   onTestFinished(withoutSecret.kill);
   for (const headers of [{}, { 'finality-secret': '' }]) {
     const response = await fetch(`${await withoutSecret.start()}/post`, {
       method: 'POST',
       headers,
-      body: formOf(PAYMENT),
+      body: formOfHookCall(PAYMENT),
     });
     expect(response.status).toBe(401);
   }

@@ -3,8 +3,8 @@ import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { HOOKS_FILE } from '../../../conformance/hooks/file/file.ts';
 import { connect } from '../../../conformance/kit/hooks/open.ts';
-import { sourceOf } from '../../../conformance/kit/hooks/source.ts';
-import { formOf } from '../../../conformance/kit/hooks/wire.ts';
+import { parseHooksTarget } from '../../../conformance/kit/hooks/source.ts';
+import { formOfHookCall } from '../../../conformance/kit/hooks/wire.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { CALL, KEY, opened, served } from './opened.ts';
 
@@ -28,7 +28,7 @@ describe('over HTTP', () => {
       { to: { iban: 'A' }, 'to.iban': 'B' },
       { 'to.iban': 'B', to: { iban: 'A' } },
     ])
-      expect(new URLSearchParams(formOf({ ...CALL, act })).getAll('act.to.iban')).toEqual(['A']);
+      expect(new URLSearchParams(formOfHookCall({ ...CALL, act })).getAll('act.to.iban')).toEqual(['A']);
   });
 
   test('of all statuses only five say something, and only from a hook that has that answer', async () => {
@@ -52,7 +52,7 @@ describe('over HTTP', () => {
 
   test.each(['php -S 127.0.0.1: hooks.php', 'hooks --port ', 'hooks --port= --quiet'])(
     '"%s" has lost its $PORT, and is refused at once',
-    (command) => expect(() => connect(sourceOf(`hooks:${command}`), {})).toThrow('single quotes'),
+    (command) => expect(() => connect(parseHooksTarget(`hooks:${command}`), {})).toThrow('single quotes'),
   );
 
   test('a broken connection and silence are unknown', async () => {
@@ -102,7 +102,7 @@ describe('the hook reverse', () => {
 });
 
 test('a call during a kill starts the program once', async () => {
-  const { send, start, kill } = connect(sourceOf('stdio:while read n _; do echo "$n done $$"; done'), {});
+  const { send, start, kill } = connect(parseHooksTarget('stdio:while read n _; do echo "$n done $$"; done'), {});
   onTestFinished(kill);
   const pid = async () => (await send('post', CALL, new AbortController().signal)).reference;
   await start();

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { waitUntil } from '../../../conformance/io/clock.ts';
-import { procFile } from '../../../conformance/io/launch/tree.ts';
+import { readProcFile } from '../../../conformance/io/launch/tree.ts';
 import { folder } from '../../bin/folder.ts';
 
 const { path, remove } = folder();
@@ -27,7 +27,7 @@ test('a killed harness leaves neither a server without a tag, as off Linux, nor 
     env: { ...process.env, TMPDIR: path },
   });
   const server = Number(await once(harness.stdout, 'data'));
-  const isRunning = () => /\) [RSD] /.test(procFile(`${server}/stat`));
+  const isRunning = () => /\) [RSD] /.test(readProcFile(`${server}/stat`));
   expect([isRunning(), readdirSync(path).length]).toEqual([true, 2]);
   harness.kill('SIGKILL');
   await waitUntil(async () => !isRunning() && readdirSync(path).length === 0, 60_000);

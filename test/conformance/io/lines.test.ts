@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { LineReader, MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
+import { LineReader, MAX_WIRE_LINE_BYTES } from '../../../conformance/io/lines.ts';
 
 function read(chunks: readonly Uint8Array[]) {
   const seen: string[] = [];
@@ -30,9 +30,9 @@ test('numbers the lines and reports the bad ones, wherever the chunks end', asyn
 });
 
 test('reports a line that is too long once, and goes on with the next line', () => {
-  const filler = Buffer.alloc(MAXIMUM_LINE, 'x');
+  const filler = Buffer.alloc(MAX_WIRE_LINE_BYTES, 'x');
   expect(read([Buffer.from('long'), filler, filler, Buffer.from('\nnext\n')])).toEqual([
-    `1: a line is longer than ${MAXIMUM_LINE} bytes (long)`,
+    `1: a line is longer than ${MAX_WIRE_LINE_BYTES} bytes (long)`,
     '2: next',
   ]);
 });

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { moduleAt } from '../../../conformance/io/module.ts';
+import { importUserModule } from '../../../conformance/io/module.ts';
 import { folder } from '../../bin/folder.ts';
 
 const { written, remove } = folder();
@@ -7,9 +7,11 @@ afterAll(remove);
 
 test('a module that was pasted with its code fence is refused with that cause', async () => {
   const pasted = written('hooks.ts', '```ts\nexport const createHooks = () => ({});\n```\n');
-  await expect(moduleAt(pasted)).rejects.toThrow('begins with a Markdown code fence');
+  await expect(importUserModule(pasted)).rejects.toThrow('begins with a Markdown code fence');
 });
 
 test('any other error of a module stays as it is', async () => {
-  await expect(moduleAt(written('throws.ts', 'throw new Error("no database");'))).rejects.toThrow('no database');
+  await expect(importUserModule(written('throws.ts', 'throw new Error("no database");'))).rejects.toThrow(
+    'no database',
+  );
 });

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 
 const SET_UP = `
   import assert from 'node:assert';
-  import { expectStrayErrors, StrayErrorWatch } from '../../../conformance/io/uncaught-errors.ts';
+  import { expectUncaughtErrors, UncaughtErrorWatch } from '../../../conformance/io/uncaught-errors.ts';
   const reportAs = (receiver) => (error) => console.log(receiver + ': ' + error.message) ?? true;
   process.on('uncaughtException', reportAs('runner')).on('unhandledRejection', reportAs('runner'));
   const driverError = (message) => Object.assign(new Error(message), { code: 'ECONNRESET' });
@@ -14,8 +14,8 @@ const SET_UP = `
   const rejectLater = (message) => setTimeout(() => Promise.reject(driverError(message)));
   const throwInMicrotask = (message) => setTimeout(() => queueMicrotask(() => { throw driverError(message); }));
   const { emit, exit } = process;
-  const watch = new StrayErrorWatch('wallet');
-  const fault = () => watch.inside(() => expectStrayErrors(reportAs('kill')));
+  const watch = new UncaughtErrorWatch('wallet');
+  const fault = () => watch.inside(() => expectUncaughtErrors(reportAs('kill')));
 `;
 
 function run(program: string): { readonly status: number | null; readonly lines: readonly string[] } {
@@ -49,7 +49,7 @@ describe.each(['throwLater', 'rejectLater', 'throwInMicrotask'])('%s', (fail) =>
     ['wallet', 'kill'],
     ['hotel', 'runner'],
   ])('the error of another run of the %s goes to the %s', (target, receiver) => {
-    const { lines } = run(`fault(); new StrayErrorWatch('${target}').inside(() => ${fail}('error'));`);
+    const { lines } = run(`fault(); new UncaughtErrorWatch('${target}').inside(() => ${fail}('error'));`);
     expect(lines).toEqual([`${receiver}: error`]);
   });
 
@@ -86,6 +86,6 @@ test.each([
 
 test('the last run puts the methods of the process back', () => {
   const print = 'console.log(process.emit === emit, process.exit === exit);';
-  const { lines } = run(`new StrayErrorWatch('hotel').close(); ${print} watch.close(); ${print}`);
+  const { lines } = run(`new UncaughtErrorWatch('hotel').close(); ${print} watch.close(); ${print}`);
   expect(lines).toEqual(['false false', 'true true']);
 });

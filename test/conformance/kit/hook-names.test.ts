@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { formOf } from '../../../conformance/kit/hooks/wire.ts';
-import { kitHooks } from '../../../conformance/kit/sink/hook-names.ts';
+import { formOfHookCall } from '../../../conformance/kit/hooks/wire.ts';
+import { adaptVendorHooks } from '../../../conformance/kit/sink/hook-names.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import { runConformance } from '../../../index.ts';
 import { storeOver } from './parties.ts';
@@ -20,8 +20,8 @@ const REFUND: HookCall = {
 
 test('hooks in JavaScript get the values that hooks over HTTP get', () => {
   const lookup = vi.fn();
-  kitHooks({ post: vi.fn(), lookup }).lookUp(REFUND);
-  const { key, reference, parentKey } = Object.fromEntries(new URLSearchParams(formOf(REFUND)));
+  adaptVendorHooks({ post: vi.fn(), lookup }).lookUp(REFUND);
+  const { key, reference, parentKey } = Object.fromEntries(new URLSearchParams(formOfHookCall(REFUND)));
   expect(lookup).toHaveBeenCalledWith(expect.objectContaining({ key, reference, parentKey, seconds: 2 }));
 });
 

@@ -1,6 +1,6 @@
 /** However long the log or the provider is away, what the kit does and keeps stays bounded. */
 import { describe, expect, test, vi } from 'vitest';
-import { formOf } from '../../../conformance/kit/hooks/wire.ts';
+import { formOfHookCall } from '../../../conformance/kit/hooks/wire.ts';
 import type { HookCall, HookFields, Row, SinkHooks, SinkOptions } from '../../../extras/production/sink/index.ts';
 import { fakeClockForEachTest } from './fake-clock.ts';
 import { type Provider, storeOver } from './parties.ts';
@@ -184,7 +184,7 @@ describe('each alert, and the list after a restart, have the child and the key t
     const names = {
       compositeId,
       childId,
-      key: new URLSearchParams(formOf(reserve.mock.lastCall?.[0] as HookCall)).get('key'),
+      key: new URLSearchParams(formOfHookCall(reserve.mock.lastCall?.[0] as HookCall)).get('key'),
     };
     if (decision === undefined) first.log.isDown = true;
     else first.log.decided.set(compositeId, decision);

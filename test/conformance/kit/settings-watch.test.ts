@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { SettingsWatch, settingsOver } from '../../../conformance/kit/settings-watch.ts';
+import { SettingsWatch, settingsInLogResponse } from '../../../conformance/kit/settings-watch.ts';
 
 const OFF = { name: 'fsync', value: 'off', risk: 'it forgets', remedy: 'set fsync = on' };
 
@@ -39,6 +39,6 @@ test('an accepted setting and one that cannot be read are no objection, and anot
 });
 
 test('a log without log.settings has none, and any other error is no reading', async () => {
-  expect(await settingsOver(Promise.reject({ code: -32601 }))).toEqual([]);
-  await expect(settingsOver(Promise.reject({ code: -32011 }))).rejects.toEqual({ code: -32011 });
+  expect(await settingsInLogResponse(Promise.reject({ code: -32601 }))).toEqual([]);
+  await expect(settingsInLogResponse(Promise.reject({ code: -32011 }))).rejects.toEqual({ code: -32011 });
 });

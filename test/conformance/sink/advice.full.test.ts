@@ -8,7 +8,7 @@ import type { CreateTarget } from '../../../conformance/harness/process/targets/
 import { builtinSink, referenceSink, SINK_MUTANTS } from '../../../conformance/sink/builtin.ts';
 import { Trial } from '../../../conformance/sink/trial.ts';
 import { SINK_REASONS } from '../../../properties/results/reasons/sink.ts';
-import { evidenceOfCase, evidenceOfFound } from '../../../reports/evidence.ts';
+import { evidenceOfCase, evidenceOfRandomSchedule } from '../../../reports/evidence.ts';
 import { type Explanation, explain } from '../../../reports/explanation/index.ts';
 import { caughtBy, faultsOf, faultySink } from './model-written-sinks.ts';
 import { searchOf, suiteOf } from './suite.ts';
@@ -71,7 +71,7 @@ async function explained(create: CreateTarget, id: string): Promise<Explanation>
   const tested = { role: 'sink', target: 'a sink' };
   if (id === 'search') {
     const [found] = (await searchOf(create, { runs: 150, mostFailures: 1 })).found;
-    return explain(evidenceOfFound(found ?? expect.fail('no schedule fails'), tested));
+    return explain(evidenceOfRandomSchedule(found ?? expect.fail('no schedule fails'), tested));
   }
   const [result] = (await suiteOf(create, [id])).cases;
   if (result?.verdict.verdict !== 'failed') expect.fail(`${id} does not fail`);

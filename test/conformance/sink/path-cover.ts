@@ -43,7 +43,7 @@ export function pathCover(): PathCover {
   if (!draft.ok) throw new Error('there is no reference');
   const source = childMachine(draft.value.rules);
   const table = new MachineTable(source);
-  table.close();
+  table.computeAllRows();
   const events = source.alphabet.filter((event) => wordOf(event) !== undefined);
   const options = {
     events: [...events],

@@ -30,8 +30,8 @@ const said = (state: string, changes: Partial<ChildResponse> = {}): ChildRespons
 const KNOWN: KnownOfChild = {
   hasEffect: false,
   possible: ['PREPARED', 'POSTING', 'EFFECTUATED'],
-  about: [PROMISE],
-  made: { from: 0, to: 10 },
+  acceptedReceiptIds: [PROMISE],
+  receiptTimeSpan: { from: 0, to: 10 },
 };
 
 const broken = (method: string, answer: ChildResponse, known: Partial<KnownOfChild> = {}): readonly string[] =>
@@ -72,13 +72,13 @@ describe('a receipt says what its answer says, at the time of the sink', () => {
     ['a time that has not come yet', { at: 11 }],
     ['a time before the sink heard of the child', { at: 1 }],
   ])('%s breaks CONTRACT-RECEIPT', (_, changes) => {
-    const known = { made: { from: 2, to: 10 } };
+    const known = { receiptTimeSpan: { from: 2, to: 10 } };
     expect(broken('sink.commit', answer(changes), known)).toEqual(['CONTRACT-RECEIPT']);
     expect(broken('sink.commit', answer({}), known)).toEqual([]);
   });
 
   test('where the clock of the sink is its own, its time is not judged', () => {
-    expect(broken('sink.commit', answer({ at: 11 }), { made: null })).toEqual([]);
+    expect(broken('sink.commit', answer({ at: 11 }), { receiptTimeSpan: null })).toEqual([]);
   });
 });
 
@@ -104,6 +104,8 @@ describe('a receipt is about the promise', () => {
   ] as const)('another %s is noticed', (member, clauses) => {
     const another = said('PREPARED', { receipt: receipt({ [member]: 'another' }) });
     expect(broken('sink.commit', another)).toEqual(clauses);
-    expect(broken('sink.commit', another, { about: [PROMISE, { ...PROMISE, [member]: 'another' }] })).toEqual([]);
+    expect(
+      broken('sink.commit', another, { acceptedReceiptIds: [PROMISE, { ...PROMISE, [member]: 'another' }] }),
+    ).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type CallEvent, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { Credentials } from '../../../extras/effects/drivers/credentials.ts';
 import { originsOf } from '../../../extras/effects/history/origins.ts';
-import { HIDDEN } from '../../../model/secret-forms.ts';
+import { SECRET_MASK } from '../../../model/secret-forms.ts';
 
 const job = (at: number, name: string): Event => ({
   type: 'note',
@@ -43,12 +43,12 @@ test.each([
 
 test.each([
   ['cs_0123456789_1', 'cs_0123456789_1'],
-  ['cs_0123456789_1_secret', HIDDEN],
-  ['hunter22.cs_0123456789_1', HIDDEN],
-  ['cs_9876543210_1', HIDDEN],
-  ['cs_test_a1B2c3D4', HIDDEN],
+  ['cs_0123456789_1_secret', SECRET_MASK],
+  ['hunter22.cs_0123456789_1', SECRET_MASK],
+  ['cs_9876543210_1', SECRET_MASK],
+  ['cs_test_a1B2c3D4', SECRET_MASK],
 ])('the session %s is shown as %s', (session, shown) => {
   const credentials = new Credentials();
   credentials.addFields({ session });
-  expect(credentials.hiding('0123456789')(session)).toBe(shown);
+  expect(credentials.secretHider('0123456789')(session)).toBe(shown);
 });

@@ -1,10 +1,10 @@
 /** What a file is told that it cannot see. */
 import { expect, it } from 'vitest';
-import { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
+import { NameLookupLog } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { reportBlindSpots } from '../../../extras/effects/check/blind-spots.ts';
 import { changesOf } from '../../../reports/policy/test-changes.ts';
-import { formOfFile } from '../../../runs/fingerprints/test-form.ts';
+import { normalFormOfFile } from '../../../runs/fingerprints/test-form.ts';
 import { specOfOlder } from './older-files.ts';
 
 const pay = { call: 'POST /pay' };
@@ -26,13 +26,13 @@ it.each<[Partial<OlderFile>, string[]]>([
     actions: { pay },
     ...members,
   });
-  const lookups = new Lookups(spec);
+  const lookups = new NameLookupLog(spec);
   reportBlindSpots(spec, lookups);
   expect(lookups.all.missed.map(({ id }) => id)).toEqual(places);
 });
 
 it('a gate lets an action gain "leaves", and not lose it', () => {
-  const formWith = (claim: object) => formOfFile('effects', withJob(claim));
+  const formWith = (claim: object) => normalFormOfFile('effects', withJob(claim));
   expect(changesOf(formWith({}), formWith({ leaves: 'pay' }))).toEqual([]);
   expect(changesOf(formWith({ leaves: 'pay' }), formWith({}))).toEqual(['actions.job.leaves is gone']);
 });

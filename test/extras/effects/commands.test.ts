@@ -2,14 +2,14 @@
 import { Socket } from 'node:net';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeRedisCommand, onParts, wordsIn } from '../../../conformance/harness/stores/redis-wire.ts';
+import { commandWordsIn, encodeRedisCommand, onRespParts } from '../../../conformance/harness/stores/redis-wire.ts';
 import { kindOfCommands, redisResponseOf, shapeOfCommand } from '../../../extras/effects/database/commands.ts';
 import { seedOr } from '../../search.ts';
 
 /** The parts of each whole message in these pieces. */
 function messagesIn(...pieces: readonly Buffer[]): readonly Buffer[][] {
   const [socket, messages] = [new Socket(), [[]] as Buffer[][]];
-  onParts(socket, (part, isLast) => {
+  onRespParts(socket, (part, isLast) => {
     messages.at(-1)?.push(part);
     if (isLast) messages.push([]);
   });
@@ -22,7 +22,9 @@ it('a command is read back as it was written, and no part of it is taken for a w
   const law = fc.property(fc.array(fc.oneof(word, fc.constant('\r\n*1\r\n'))), fc.nat(), (words, cut) => {
     const bytes = encodeRedisCommand(['SET', ...words]);
     const [head, tail] = [bytes.subarray(0, cut % bytes.length), bytes.subarray(cut % bytes.length)];
-    expect(messagesIn(head, Buffer.concat([tail, bytes])).map(wordsIn)).toEqual(Array(2).fill(['SET', ...words]));
+    expect(messagesIn(head, Buffer.concat([tail, bytes])).map(commandWordsIn)).toEqual(
+      Array(2).fill(['SET', ...words]),
+    );
     expect(messagesIn(head)).toEqual([]);
   });
   await fc.assert(law, { seed: seedOr(1) });
@@ -47,7 +49,7 @@ it.each([
   ['brpop jobs 0', 'BRPOP jobs', 'upkeep'],
   ['bitop and a b', 'BITOP and', 'write'],
 ])('%s is named %s, and is a %s', (line, name, kind) => {
-  const words = wordsIn([Buffer.from(line)]);
+  const words = commandWordsIn([Buffer.from(line)]);
   expect([shapeOfCommand(words, (text) => text), kindOfCommands([words])]).toEqual([name, kind]);
 });
 

@@ -1,7 +1,7 @@
 /** The values of a message: those that a trace shows, and those that tell it from another. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fieldsIn, meaningOf, shownValues } from '../../../extras/effects/history/content.ts';
+import { contentFingerprintOf, fieldsIn, shownValues } from '../../../extras/effects/history/content.ts';
 import { seedOr } from '../../search.ts';
 
 const shown = (label: string, ...parts: string[]) => shownValues(label, parts.flatMap(fieldsIn));
@@ -39,7 +39,7 @@ it('takes two messages for the same exactly if only their keys, times and attemp
     sentAt: fc.date({ noInvalidDate: true }),
     attempt: fc.nat(),
   });
-  const meaning = (message: object) => meaningOf(fieldsIn(JSON.stringify(message)));
+  const meaning = (message: object) => contentFingerprintOf(fieldsIn(JSON.stringify(message)));
   const property = fc.property(messages, messages, (one, other) => {
     expect(meaning(one) === meaning(other)).toBe(one.items === other.items);
   });

@@ -14,7 +14,7 @@ interface Sent {
 function shown(value: string, { query = '', headers = {}, body = '' }: Sent, key = 'header:X-Once-Key'): string {
   const credentials = new Credentials();
   credentials.addCall({ method: 'POST', url: `/login?${query}`, headers, body: Buffer.from(body) }, key);
-  return credentials.hiding(NONCE)(value);
+  return credentials.secretHider(NONCE)(value);
 }
 
 it.each<[string, Sent]>([

@@ -1,22 +1,31 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { jsonText, losesDigits } from '../../../conformance/io/exact-json.ts';
-import { asText, filled, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
+import { jsonParseLosesDigits, stringifyKeepingLongIntegers } from '../../../conformance/io/exact-json.ts';
+import {
+  asText,
+  parseUntrustedJson,
+  valueAtJsonPointer,
+  withPlaceholdersFilled,
+} from '../../../conformance/io/values.ts';
 import { seedOr } from '../../search.ts';
 
 test('an integer of an answer keeps its digits in a path, a text and a body', async () => {
   const law = fc.property(fc.bigInt(-(2n ** 80n), 2n ** 80n), (id) => {
-    const kept = pointedAt(jsonIn(`{"id":0,"id":${id}}`), '/id');
+    const kept = valueAtJsonPointer(parseUntrustedJson(`{"id":0,"id":${id}}`), '/id');
     expect(asText(kept)).toBe(`${id}`);
-    expect(jsonText(filled(['{id}', 'p/{id}'], () => kept))).toBe(`[${id},"p/${id}"]`);
+    expect(stringifyKeepingLongIntegers(withPlaceholdersFilled(['{id}', 'p/{id}'], () => kept))).toBe(
+      `[${id},"p/${id}"]`,
+    );
   });
   await fc.assert(law, { seed: seedOr(53) });
 });
 
 test('what JavaScript writes loses no digit, and is read beside a long integer as JavaScript reads it', async () => {
   const law = fc.property(fc.json(), (text) => {
-    expect(losesDigits(text, [])).toBe(false);
-    expect(jsonText(jsonIn(`[9007199254740993,${text}]`))).toBe(`[9007199254740993,${text}]`);
+    expect(jsonParseLosesDigits(text, [])).toBe(false);
+    expect(stringifyKeepingLongIntegers(parseUntrustedJson(`[9007199254740993,${text}]`))).toBe(
+      `[9007199254740993,${text}]`,
+    );
   });
   await fc.assert(law, { seed: seedOr(53) });
 });
@@ -24,5 +33,5 @@ test('what JavaScript writes loses no digit, and is read beside a long integer a
 test('a number loses digits if its value changes, not its spelling', () => {
   const changed = ['9007199254740993', '-9007199254740993.0', '1.123456789012345678', '1e-400', '1e400'];
   const same = ['12.50', '0.0', '0e5', '1E21', '100000000000000000000', '0.10000000000000001', '"\\"9007199254740993"'];
-  expect([...changed, ...same].filter((text) => losesDigits(text, []))).toEqual(changed);
+  expect([...changed, ...same].filter((text) => jsonParseLosesDigits(text, []))).toEqual(changed);
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { REASONS } from '../../../extras/effects/advice/causes.ts';
-import { FILE } from '../../../extras/effects/advice/file-causes.ts';
+import { EFFECTS_FILE_REASONS } from '../../../extras/effects/advice/file-causes.ts';
 
 /** Each runs faulty programs, names their reasons, and runs their repaired twins. */
 const WITH_TWINS = [
@@ -37,6 +37,8 @@ const WITH_TWINS = [
 
 test('every fix of a program belongs to a reason that a test with twins expects', () => {
   const tests = WITH_TWINS.map((name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), 'utf8')).join();
-  const fixed = Object.entries(REASONS).flatMap(([code, { fix }]) => (fix === '' || code in FILE ? [] : code));
+  const fixed = Object.entries(REASONS).flatMap(([code, { fix }]) =>
+    fix === '' || code in EFFECTS_FILE_REASONS ? [] : code,
+  );
   expect(fixed.filter((code) => !tests.includes(`'${code}'`))).toEqual([]);
 });

@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bodyOf } from '../../../conformance/harness/mocks/body.ts';
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
-import { httpRequest, parametersOf } from '../../../conformance/harness/mocks/request.ts';
-import { kindOf, shapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
+import { httpRequest, pathParametersOf } from '../../../conformance/harness/mocks/request.ts';
+import { kindOfSqlShape, sqlShapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
 import { leavesOf } from '../../../conformance/io/values.ts';
-import { formOf, NO_RESPONSE } from '../../../extras/effects/drivers/client.ts';
+import { NO_RESPONSE, urlEncodedFormOf } from '../../../extras/effects/drivers/client.ts';
 import { Customer } from '../../../extras/effects/drivers/customer.ts';
 import { mock } from '../../conformance/harness/mocks/mock.ts';
 
@@ -27,10 +27,10 @@ it('reads a form as it was written, with the dots in its names', async () => {
     fc.dictionary(fc.stringMatching(/^[A-Z][a-z. &]{0,4}$/), value, { minKeys: 1 });
   await fc.assert(
     fc.property(some(fc.oneof(fc.string(), some(fc.string()))), (fields) => {
-      expect(fieldsIn(String(formOf(fields)))).toEqual(fields);
+      expect(fieldsIn(String(urlEncodedFormOf(fields)))).toEqual(fields);
     }),
   );
-  expect(String(formOf({ 'Input.Email': 'a' }))).toBe('Input.Email=a');
+  expect(String(urlEncodedFormOf({ 'Input.Email': 'a' }))).toBe('Input.Email=a');
 });
 
 it.each([
@@ -41,7 +41,7 @@ it.each([
   ['/orders:batch', '/orders:other', undefined],
 ])('the route %s finds in %s: %j', (path, url, parameters) => {
   expect(
-    parametersOf({ method: 'GET', path }, httpRequest({ method: 'GET', url, headers: {}, body: Buffer.of() })),
+    pathParametersOf({ method: 'GET', path }, httpRequest({ method: 'GET', url, headers: {}, body: Buffer.of() })),
   ).toEqual(parameters);
 });
 
@@ -70,7 +70,7 @@ it.each([
   ['with x as (select n from a) insert into b select * from x', 'write'],
   ['with x as (select n from a) select * from pay(1)', 'write'],
 ])('%s is a %s', (sql, kind) => {
-  expect(kindOf(shapeOf(sql))).toBe(kind);
+  expect(kindOfSqlShape(sqlShapeOf(sql))).toBe(kind);
 });
 
 it.each([
@@ -78,7 +78,7 @@ it.each([
   'update carts, stock set stock.n = 1',
   'delete s from carts c join stock s on s.id = c.item where c.id = 1',
 ])('%s may write both tables', (sql) => {
-  expect(tablesOf(shapeOf(sql, 'mysql'), 'write').names).toEqual(['carts', 'stock']);
+  expect(tablesOf(sqlShapeOf(sql, 'mysql'), 'write').names).toEqual(['carts', 'stock']);
 });
 
 describe('{request.FIELD}', () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
 import { BLANK_CALL, type CallEvent, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { Account } from '../../../extras/effects/check/accounts.ts';
-import { luckWarningsFor } from '../../../extras/effects/check/luck.ts';
+import { nearMissWarningsFor } from '../../../extras/effects/check/luck.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { reported } from './promises/files.ts';
 import { historyOf } from './written-history.ts';
@@ -29,7 +29,7 @@ const OF_HOLD = { news: { effect: 'charge', isOfHold: true } };
 function warningsAfter(calls: readonly CallEvent[], webhooks: readonly CallEvent[]): readonly string[] {
   const history = { ...historyOf(spec, 'top-up ok'), events: [...calls, ...webhooks] };
   const account = { order: history.orders[0], effect: spec.effects[0], events: calls, expected: 'stands' };
-  return luckWarningsFor(account as unknown as Account, spec, history).map(({ text }) => text);
+  return nearMissWarningsFor(account as unknown as Account, spec, history).map(({ text }) => text);
 }
 
 test.each<[string, readonly CallEvent[], Partial<CallEvent>]>([

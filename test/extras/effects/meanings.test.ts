@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Meanings } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { meaningOf } from '../../../extras/effects/drivers/response-meanings.ts';
-import { doubtfulSuccess, shapeOf, usualAnswersIn } from '../../../extras/effects/drivers/response-shapes.ts';
+import { doubtfulSuccess, responseSignaturesIn, shapeOf } from '../../../extras/effects/drivers/response-shapes.ts';
 
 const reply = (status: number, json: unknown) => ({ status, json, text: JSON.stringify(json) });
 
@@ -85,5 +85,5 @@ it.each([
   [2, { state: 'open', duplicate: false }, { '/state': 'open' }],
 ])('at try %i, %j without its effect is asked about by the sign %j', (tries, json, sign) => {
   const events = [request(), request(json)].slice(-tries);
-  expect(doubtfulSuccess(events, 'o', usualAnswersIn([request({ state: 'paid' })]))?.sign).toEqual(sign);
+  expect(doubtfulSuccess(events, 'o', responseSignaturesIn([request({ state: 'paid' })]))?.sign).toEqual(sign);
 });

@@ -1,11 +1,11 @@
 /** Effects files of versions 1 and 2, and their saved failures, in the current version. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { placeOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import { placeInFileText } from '../../../conformance/harness/effects-file/lookups.ts';
 import { EFFECTS_FILE, readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { HOOKS_FILE } from '../../../conformance/hooks/file/file.ts';
-import { callOfPoint } from '../../../extras/effects/history/points.ts';
+import { pointIdWithoutNumber } from '../../../extras/effects/history/points.ts';
 import { currentIdOf } from '../../../extras/effects/search/failure-migration.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { inCorpus } from '../../corpus.ts';
@@ -68,7 +68,7 @@ test.each(['client', 'clock', 'program', 'Worker', 'BANK'])('a provider may be n
     'provider-1',
     '{provider-1.url}',
   ]);
-  expect(placeOf(spec, ['services', 'provider-1', 'key'])).toBe(`/services/${name}/key`);
+  expect(placeInFileText(spec, ['services', 'provider-1', 'key'])).toBe(`/services/${name}/key`);
 });
 
 test('version 1 keeps a server for each schedule, plain routes at /events, and the order in the variables of a list', () => {
@@ -137,6 +137,6 @@ test.each([
     'pay/worker>redis SET lock#1',
     'pay/charge.do#1',
     'pay/program>database sql(COMMIT)#2',
-  ].map((id) => ({ id, call: callOfPoint(id), faults: [] }));
+  ].map((id) => ({ id, call: pointIdWithoutNumber(id), faults: [] }));
   expect(currentIdOf(saved, { points })).toBe(current);
 });

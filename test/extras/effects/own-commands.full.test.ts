@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { formOfScripts } from '../../../runs/fingerprints/script-form.ts';
+import { normalFormOfScripts } from '../../../runs/fingerprints/script-form.ts';
 import { script, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
@@ -22,6 +22,6 @@ it.each([
 });
 
 it('takes the script of a service for a part of the test', () => {
-  const form = formOfScripts({ services: { bank: { sandbox: run } } }, join(folder, 'shop.yaml'));
+  const form = normalFormOfScripts({ services: { bank: { sandbox: run } } }, join(folder, 'shop.yaml'));
   expect(Object.keys(form)).toEqual(["services.bank.run's script"]);
 });

@@ -2,13 +2,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Injector } from '../../../conformance/harness/search/injector.ts';
-import { kindOf, shapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
-import { prunedSingles } from '../../../extras/effects/search/pruning.ts';
+import { kindOfSqlShape, sqlShapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
+import { prunedSingleFaults } from '../../../extras/effects/search/pruning.ts';
 import type { RunSummary } from '../../../extras/effects/search/run.ts';
 import { childrenOf } from '../../../extras/effects/search/tree/tree.ts';
 import { seedOr } from '../../search.ts';
 
-const tablesIn = (text: string) => tablesOf(shapeOf(text), kindOf(shapeOf(text)) === 'read' ? 'read' : 'write');
+const tablesIn = (text: string) =>
+  tablesOf(sqlShapeOf(text), kindOfSqlShape(sqlShapeOf(text)) === 'read' ? 'read' : 'write');
 
 /** The statements that keep their rival. */
 function keptOf(statements: readonly string[]): readonly string[] {
@@ -19,7 +20,7 @@ function keptOf(statements: readonly string[]): readonly string[] {
   }
   const tables = Object.fromEntries(statements.map((each) => [each, tablesIn(each)]));
   const run = { points: injector.points, struck: [], broken: [], unjudged: null, tables } as unknown as RunSummary;
-  return prunedSingles(childrenOf({ schedule: [], run }), run).map(([first]) =>
+  return prunedSingleFaults(childrenOf({ schedule: [], run }), run).map(([first]) =>
     String(first?.at).replace(/^pay\/sql\(|\) and its copy/g, ''),
   );
 }

@@ -1,7 +1,7 @@
 /** Which faults are tried, in which order, and how long that is said to take. */
 import { expect, test } from 'vitest';
 import { comesLast, secondsLeft } from '../../../extras/effects/search/search.ts';
-import { inTurns, steadiestFirst } from '../../../extras/effects/search/tree/tree.ts';
+import { interleavedByFaultKind, mostReproducibleFirst } from '../../../extras/effects/search/tree/tree.ts';
 import { script, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -14,13 +14,15 @@ test('actions take turns, and repeats and doubled webhooks come before rivals', 
     { fault: 'webhook-twice', at: 'pay/bank paid#1' },
     { fault: 'repeat', at: 'refund/request#1' },
   ] as const;
-  expect(inTurns(steps.map((step) => [step])).flat()).toEqual([4, 3, 0, 2, 1].map((place) => steps[place]));
+  expect(interleavedByFaultKind(steps.map((step) => [step])).flat()).toEqual(
+    [4, 3, 0, 2, 1].map((place) => steps[place]),
+  );
 });
 
 test('a race by luck is played after all rivals, which force it', () => {
   const rivals = [1, 2, 3, 4].map((count) => ({ at: `pay/sql(COMMIT) and cancel#${count}`, fault: 'rival' }) as const);
   const lucky = { at: 'pay/request and cancel#1', fault: 'together' } as const;
-  expect(inTurns([lucky, ...rivals].map((step) => [step])).flat()).toEqual([...rivals, lucky]);
+  expect(interleavedByFaultKind([lucky, ...rivals].map((step) => [step])).flat()).toEqual([...rivals, lucky]);
 });
 
 test('a slow start does not count towards the time that is left', () => {
@@ -46,11 +48,11 @@ test.each([
 ] as const)('of the failing schedules %j, a report shows %s', (schedules, shown) => {
   const run = { points: [], struck: [], broken: ['harm'], unjudged: null, ending: '', history: '' };
   const nodes = schedules.map((faults) => ({ run, schedule: faults.map((fault) => ({ at: 'pay#1', fault })) }));
-  expect(steadiestFirst(nodes)[0]?.schedule[0]?.fault).toBe(shown);
+  expect(mostReproducibleFirst(nodes)[0]?.schedule[0]?.fault).toBe(shown);
 });
 
 test('the rivals of a resource are run after the faults of its client', () => {
   const rival = { at: 'stock.commit/sql(commit) and abort#1', fault: 'rival' } as const;
   const opposite = { at: 'stock.commit/commit#1', fault: 'opposite' } as const;
-  expect(inTurns([[rival], [opposite]], comesLast).flat()).toEqual([opposite, rival]);
+  expect(interleavedByFaultKind([[rival], [opposite]], comesLast).flat()).toEqual([opposite, rival]);
 });

@@ -3,7 +3,7 @@ import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { EventLog } from '../../../extras/effects/drivers/event-log.ts';
 import { FaultPoints } from '../../../extras/effects/drivers/fault-points.ts';
 import { Watchdog } from '../../../extras/effects/drivers/watchdog.ts';
-import { unlessStalled } from '../../../extras/effects/search/stalls.ts';
+import { rejectIfHarnessStalls } from '../../../extras/effects/search/stalls.ts';
 import { searchTest } from '../../search.ts';
 import { postgres, served } from './stores/files.ts';
 import { tester } from './tested.ts';
@@ -17,7 +17,7 @@ function watched(runMs: number) {
   const faults = new FaultPoints([], { isSpared: () => false, isLate: () => false });
   const watchdog = new Watchdog(runMs, new EventLog(preciseTime), faults);
   const activity = { step: 'waiting', wasActiveAfter: (time: number) => watchdog.wasActiveAfter(time) };
-  return { watchdog, guarded: <T>(work: Promise<T>) => unlessStalled(work, activity, STALL_MS) };
+  return { watchdog, guarded: <T>(work: Promise<T>) => rejectIfHarnessStalls(work, activity, STALL_MS) };
 }
 
 test('work keeps its result and its error', async () => {
@@ -28,9 +28,9 @@ test('work keeps its result and its error', async () => {
 
 test('a wait is no stall while a time limit runs, and becomes one when that is stopped', async () => {
   const { watchdog, guarded } = watched(60_000);
-  watchdog.watch('a request');
+  watchdog.startTimeLimit('a request');
   expect(await guarded(sleep(5 * STALL_MS).then(() => 'done'))).toBe('done');
-  watchdog.stopWatching();
+  watchdog.stopTimeLimit();
   await expect(guarded(NEVER)).rejects.toThrow(STALLED);
 });
 
@@ -42,7 +42,7 @@ test('a wait is no stall while a fault lasts', async () => {
 
 test('a wait that outlasts the end of its run is a stall', async () => {
   const { watchdog, guarded } = watched(3 * STALL_MS);
-  watchdog.watch('a request');
+  watchdog.startTimeLimit('a request');
   await expect(guarded(NEVER)).rejects.toThrow(STALLED);
   expect(watchdog.problem?.message).toContain('a request was ended');
 });

@@ -9,10 +9,10 @@ import { createConnection } from 'mysql2/promise';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { DatabaseKind } from '../../../conformance/harness/effects-file/flow-schema.ts';
-import type { Link, Statement } from '../../../conformance/harness/stores/engine.ts';
+import type { HarnessConnection, Statement } from '../../../conformance/harness/stores/engine.ts';
 import { DatabaseServer } from '../../../conformance/harness/stores/server.ts';
 
-type Deal = (statement: Statement, link: Link) => Promise<unknown>;
+type Deal = (statement: Statement, link: HarnessConnection) => Promise<unknown>;
 
 /** Each call of the result gives a port that leads to a new database with the table `t`. */
 function ports(kind: DatabaseKind) {
@@ -46,7 +46,7 @@ function ports(kind: DatabaseKind) {
   };
 }
 
-const countIn = async (link: Link): Promise<number> => (await link.rows('select a from t')).length;
+const countIn = async (link: HarnessConnection): Promise<number> => (await link.rows('select a from t')).length;
 const INSERT = 'insert into t values (1)';
 
 describe('PostgreSQL', () => {

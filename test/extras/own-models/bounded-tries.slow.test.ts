@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { always } from '../../../model/system/definition.ts';
 import type { GlobalStateView } from '../../../model/system/model.ts';
-import { someTrySucceeds } from '../../../runs/extras/own-models/bounded-tries.ts';
+import { someSucceedsWithinTimeout } from '../../../runs/extras/own-models/bounded-tries.ts';
 import { verified } from './engine/fixture.ts';
 
 test('a property that follows made-up pointers in a circle gets its warning', () => {
@@ -14,7 +14,7 @@ test('a property that follows made-up pointers in a circle gets its warning', ()
     return true;
   });
   const roles = { tree: { machine: createMachine({ context: { parents: [0, 0, 1] } }) } };
-  const { warnings } = verified({ roles, properties: { rooted } }, { madeUpTries: someTrySucceeds }).result;
+  const { warnings } = verified({ roles, properties: { rooted } }, { madeUpTries: someSucceedsWithinTimeout }).result;
   expect(warnings).toEqual([expect.stringContaining('rooted is true even in made-up states')]);
 });
 
@@ -23,5 +23,5 @@ test('an endless try is left out, and one that only waits for the processor is n
     while (index === 0);
     return Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200) === 'timed-out';
   };
-  expect(someTrySucceeds(2, succeeds)).toBe(true);
+  expect(someSucceedsWithinTimeout(2, succeeds)).toBe(true);
 });

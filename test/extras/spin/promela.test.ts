@@ -22,7 +22,7 @@ test('Spin is given every bound that an exploration has', () => {
 
 test('a machine that Spin has no room for is refused by name instead of being cut', () => {
   const assembly = assemblyOf({ draft: 'reference', property: 'T1', bounds: {} });
-  const { alphabet, ...leg } = new MachineTable(assembly.leg).closed();
+  const { alphabet, ...leg } = new MachineTable(assembly.leg).toCompleteTable();
   const states = Array.from({ length: 2000 }, (_, state) => ({ key: `["${state}",{},"active"]`, tags: [] }));
   const rows = states.slice(1).map((_, state) => [state * alphabet.length, state + 1, []] as const);
   expect(() => promela({ ...assembly, leg: { ...leg, alphabet, states, rows } }, '')).toThrow(
@@ -32,7 +32,7 @@ test('a machine that Spin has no room for is refused by name instead of being cu
 
 test('a log that says two things at once is refused too', () => {
   const assembly = assemblyOf({ draft: 'reference', property: 'T1', bounds: {} });
-  const log = new MachineTable(assembly.log).closed();
+  const log = new MachineTable(assembly.log).toCompleteTable();
   const rows = log.rows.map(([row, next, outputs]) => [row, next, [...outputs, ...outputs]] as const);
   expect(() => promela({ ...assembly, log: { ...log, rows } }, '')).toThrow('one observation at a time');
 });

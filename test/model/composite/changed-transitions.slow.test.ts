@@ -29,7 +29,7 @@ test('a mutation changes the transitions of its rule, and the reference starts f
 
 test('a change has an effect once its event has come up in its state, and until then its author is told what it is', () => {
   const child = new MachineTable(machineOf(TIMER_RELEASES, 'child'));
-  child.close();
+  child.computeAllRows();
   const [first] = changes;
   if (first === undefined) throw new Error('M-17 changes nothing');
   expect(isAnyChangeExercised(changes, { child })).toBe(false);

@@ -50,7 +50,7 @@ const key = (event: unknown) => eventKey(event as EventObject) as never;
 function chart(draft: string, changed: Partial<Rules> = {}): Chart {
   const source = childMachine({ ...rulesOfDraft(draft), ...changed });
   const table = new MachineTable(source);
-  table.close();
+  table.computeAllRows();
   const serializeState = (state: unknown) => stateKey(state as AnyMachineSnapshot) as never;
   const events = [...source.alphabet];
   return { machine: source.machine, table, options: { events, serializeState, serializeEvent: key } };

@@ -264,7 +264,7 @@ describe('a restart', () => {
 
   test('every open state falls to DOWN on a crash, and a dead incarnation hears no reply of the log', () => {
     const { table } = fresh();
-    table.close();
+    table.computeAllRows();
     for (const [index, key] of table.keys.entries()) {
       const name = stateName(key);
       if (ENDS.includes(name)) continue;
@@ -281,7 +281,7 @@ describe('a restart', () => {
 
 describe('over the whole table of the reference', () => {
   const { table } = fresh();
-  table.close();
+  table.computeAllRows();
   const rows = table.keys.flatMap((key, index) =>
     table.events.map((event) => ({
       from: stateName(key),

@@ -98,7 +98,7 @@ describe('driving a decision', () => {
 
 test('nothing of a leg survives a crash of the coordinator', () => {
   const { table } = leg();
-  table.close();
+  table.computeAllRows();
   for (const state of table.keys.keys()) {
     expect(table.next[table.row(state, table.event({ type: 'CRASH' }))]).toBe(table.initial);
   }
@@ -197,7 +197,7 @@ test('M-36: a leg that is given up is not driven any more', () => {
 
 test('no two tags of a state are of one kind: an outcome, and what became of its compensation', () => {
   const { table } = leg();
-  table.close();
+  table.computeAllRows();
   const pairs = table.tags.filter((each) => each.size > 1).map((each) => [...each].sort().join(' '));
   expect(new Set(pairs)).toEqual(new Set(['compensated effectuated', 'compensation_failed effectuated']));
 });

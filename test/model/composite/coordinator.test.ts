@@ -1,7 +1,7 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { EventObject } from 'xstate';
-import { type Fold, foldHolds, foldsOf } from '../../../model/composite/coordinator.ts';
+import { builtInFoldsOf, type Fold, foldHolds } from '../../../model/composite/coordinator.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import type { JoinRule } from '../../../model/composite/join-rule.ts';
 import { headMachine } from '../../../model/composite/variants/head.ts';
@@ -18,7 +18,7 @@ const TAGS = [
 ];
 
 function fold(name: string, draft = 'reference'): Fold {
-  const found = foldsOf(rulesOfDraft(draft)).find(({ event }) => eventKey(event) === name);
+  const found = builtInFoldsOf(rulesOfDraft(draft)).find(({ event }) => eventKey(event) === name);
   if (found === undefined) throw new Error(`no fold ${name}`);
   return found;
 }
@@ -64,7 +64,7 @@ test.each(REJECTION_CODES)('CEF-COO-23: one refusal is enough (%s)', (code) => {
 });
 
 test('a refusal is offered to the head before the votes are counted', () => {
-  const names = foldsOf(REFERENCE.rules).map(({ event }) => event.type);
+  const names = builtInFoldsOf(REFERENCE.rules).map(({ event }) => event.type);
   expect(names.lastIndexOf('FOLD.refused')).toBeLessThan(names.indexOf(READY));
 });
 
@@ -90,7 +90,7 @@ const EVERYWHERE = [['reference', { kind: 'ALL_REQUIRED' } as JoinRule] as const
 
 function closed(machine: RoleMachine): MachineTable {
   const table = new MachineTable(machine);
-  table.close();
+  table.computeAllRows();
   return table;
 }
 
@@ -99,7 +99,7 @@ describe('the folds', () => {
     // What an optional leg carries is read where the composite waits for it (M-52).
     const drafts = [...EVERYWHERE, ['reference+M-52', { kind: 'ALL_REQUIRED' } as JoinRule] as const];
     const read = drafts.flatMap(([draft, rule]) =>
-      foldsOf(rulesOfDraft(draft), rule).flatMap(({ tags, needs = [], least, optionalTags = [] }) => [
+      builtInFoldsOf(rulesOfDraft(draft), rule).flatMap(({ tags, needs = [], least, optionalTags = [] }) => [
         ...tags,
         ...needs,
         ...optionalTags,
@@ -117,7 +117,7 @@ describe('the folds', () => {
       'FOLD.some_cannot': 'reference+M-36',
       'FOLD.some_compensated': 'reference+M-58',
     };
-    for (const { event } of foldsOf(REFERENCE.rules)) {
+    for (const { event } of builtInFoldsOf(REFERENCE.rules)) {
       const draft = only[event.type] ?? 'reference';
       expect(listenedTo(closed(headMachine(rulesOfDraft(draft))), event), eventKey(event)).toBe(true);
     }
@@ -133,7 +133,7 @@ describe('the folds', () => {
       'FOLD.some_cannot',
       ...(draft === NO_LOG ? [] : ['FOLD.ended_apart']),
     ];
-    for (const { event } of foldsOf(rules, rule)) {
+    for (const { event } of builtInFoldsOf(rules, rule)) {
       expect(listenedTo(head, event), eventKey(event)).toBe(!unheard.includes(event.type));
     }
   });
@@ -141,7 +141,7 @@ describe('the folds', () => {
   test.each(EVERYWHERE)('settle: no state of the head takes the same fold twice in a row (%s, %o)', (draft, rule) => {
     const rules = rulesOfDraft(draft);
     const head = closed(headMachine(rules));
-    for (const { event } of foldsOf(rules, rule)) {
+    for (const { event } of builtInFoldsOf(rules, rule)) {
       const index = head.event(event);
       for (const state of head.keys.keys()) {
         const row = head.row(state, index);
@@ -155,7 +155,7 @@ describe('the folds', () => {
   law.prop([legs, fc.constantFrom('reference', 'reference+M-30', 'reference+M-49')])(
     'do not care which child is which',
     (drawn, draft) => {
-      for (const each of foldsOf(rulesOfDraft(draft))) {
+      for (const each of builtInFoldsOf(rulesOfDraft(draft))) {
         const sets = tagged(drawn);
         const turned = sets.map((_, index) => sets[(index + 1) % sets.length] ?? new Set<string>());
         const before = foldHolds(each, { preparing: sets });
@@ -168,7 +168,7 @@ describe('the folds', () => {
 
 describe('CEF-COO-24: under mitigation the join rule says how many are enough', () => {
   const under = (name: string, rule: JoinRule, draft = WITH_LOG): Fold => {
-    const found = foldsOf(rulesOfDraft(draft), rule).find(({ event }) => eventKey(event) === name);
+    const found = builtInFoldsOf(rulesOfDraft(draft), rule).find(({ event }) => eventKey(event) === name);
     if (found === undefined) throw new Error(`no fold ${name}`);
     return found;
   };
@@ -216,7 +216,7 @@ describe('CEF-COO-24: under mitigation the join rule says how many are enough', 
 
   test('AMB-11: a quorum that is met and an attempt that came to something have names of their own', () => {
     const names = (rule: JoinRule, draft = WITH_LOG) =>
-      foldsOf(rulesOfDraft(draft), rule).map(({ event }) => event.type);
+      builtInFoldsOf(rulesOfDraft(draft), rule).map(({ event }) => event.type);
     expect(names(TWO)).toContain('FOLD.quorum_met');
     expect(names(ANY)).toContain('FOLD.attempted');
     for (const rule of [TWO, ANY]) expect(names(rule)).not.toContain('FOLD.all_effectuated');

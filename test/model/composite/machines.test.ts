@@ -1,7 +1,7 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../model/composite/draft.ts';
-import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINE_KINDS } from '../../../model/composite/machines.ts';
 import { childMachine } from '../../../model/composite/variants/child.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 
@@ -9,8 +9,8 @@ const { rules } = REFERENCE;
 
 test('drafts share the machines that none of their differences is about', () => {
   const shared = (changed: Partial<typeof rules>) =>
-    MACHINES.filter((kind) => MACHINE_BUILDERS[kind](rules) === MACHINE_BUILDERS[kind]({ ...rules, ...changed }));
-  expect(shared({})).toEqual(MACHINES);
+    MACHINE_KINDS.filter((kind) => MACHINE_BUILDERS[kind](rules) === MACHINE_BUILDERS[kind]({ ...rules, ...changed }));
+  expect(shared({})).toEqual(MACHINE_KINDS);
   expect(shared({ onEmptyRead: 'cas_commit' })).toEqual(['head', 'leg', 'log', 'operator']);
   expect(shared({ coordinator: 'rogue' })).toEqual(['child', 'log', 'operator']);
   expect(shared({ profile: 'mitigation_nocdl' })).toEqual([]);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { foldsOf } from '../../../model/composite/coordinator.ts';
+import { builtInFoldsOf } from '../../../model/composite/coordinator.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import type { Mutation } from '../../../model/composite/mutation.ts';
 import { MUTATIONS, type MutationId, mutation } from '../../../model/composite/mutations.ts';
@@ -17,7 +17,7 @@ import { inWords, stateName } from '../walk.ts';
 /** What a machine does: `state | event` to its outputs and next state. */
 function behaviour(source: RoleMachine): ReadonlyMap<string, string> {
   const table = new MachineTable(source);
-  table.close();
+  table.computeAllRows();
   const rows = new Map<string, string>();
   for (const [state, key] of table.keys.entries()) {
     for (const event of table.events) {
@@ -63,7 +63,8 @@ function differences({ change, setting }: Mutation): readonly string[] {
       found.add(`${name} ${stateName(key)} | ${event.replace(/\{.*\}$/, '')}`);
     }
   }
-  const folds = (rules: Rules) => foldsOf(rules).map((fold) => [eventKey(fold.event), JSON.stringify(fold)] as const);
+  const folds = (rules: Rules) =>
+    builtInFoldsOf(rules).map((fold) => [eventKey(fold.event), JSON.stringify(fold)] as const);
   const folded = new Map(folds(after));
   for (const [name, fold] of folds(before)) if (folded.get(name) !== fold) found.add(`fold ${name}`);
   return [...found].sort();

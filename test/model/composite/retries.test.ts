@@ -18,7 +18,7 @@ test.each(['reference', 'published', 'reference+profile=mitigation_cdl', 'refere
   'a retry and its first one are the same in every state (%s)',
   (draft) => {
     const table = new MachineTable(childMachine(rulesOfDraft(draft)));
-    table.close();
+    table.computeAllRows();
     const retries = table.events.flatMap((event, index) => {
       const { retry, ...first } = event as typeof event & { readonly retry?: true };
       return retry === true ? [[table.event(first), index] as const] : [];

@@ -1,6 +1,6 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { MACHINES, machineOf } from '../../../model/composite/machines.ts';
+import { MACHINE_KINDS, machineOf } from '../../../model/composite/machines.ts';
 import { tablesFileOf, tablesJsonSchema } from '../../../model/composite/tables-file.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { draftFrom } from '../../../runs/inputs/documents.ts';
@@ -15,10 +15,10 @@ test('the file of the reference fits its schema, and has no feature', () => {
   expect(file).toMatchObject({ format: 'composite-finality/tables', version: 1, draft: 'reference', features: [] });
 });
 
-test.each(MACHINES)('the table that XState gives for the %s is the one that the engines run', (kind) => {
+test.each(MACHINE_KINDS)('the table that XState gives for the %s is the one that the engines run', (kind) => {
   const { source, states, events, transitions } = tablesFileOf(reference, PLAIN).machines[kind];
   const compiled = new MachineTable(machineOf(reference, kind));
-  expect([source, states.length]).toEqual(['xstate', compiled.close()]);
+  expect([source, states.length]).toEqual(['xstate', compiled.computeAllRows()]);
   expect(states.map(({ tags }) => tags)).toEqual(compiled.tags.map((tags) => [...tags]));
   const compiledTransitions = states.flatMap((_, from) =>
     events.flatMap((__, event) => {

@@ -7,7 +7,7 @@ import { DELEGATION_MUTATIONS, delegationMutation } from '../../../model/delegat
 import { DELEGATION_RULES } from '../../../model/delegation/rules.ts';
 import { readTaskDocument } from '../../../model/delegation/task-document.ts';
 import { ambiguity, MUTATION_ROWS, mutationRow } from '../../../model/registry/index.ts';
-import { valuesUnder } from '../../../model/rule.ts';
+import { ruleValuesUnderSwitches } from '../../../model/rule.ts';
 import { delegationDraft } from '../../sims/systems/delegation/fixture.ts';
 
 describe.each(DELEGATION_MUTATIONS)('$id: $title', (mutation) => {
@@ -15,8 +15,8 @@ describe.each(DELEGATION_MUTATIONS)('$id: $title', (mutation) => {
   it('changes one rule', () => {
     expect(Object.keys(mutation.change)).toHaveLength(1);
     const switches = { ...GATE_FAMILY.reference.switches, ...mutation.setting };
-    expect(valuesUnder(DELEGATION_RULES, switches, mutation.change)).not.toEqual(
-      valuesUnder(DELEGATION_RULES, switches, {}),
+    expect(ruleValuesUnderSwitches(DELEGATION_RULES, switches, mutation.change)).not.toEqual(
+      ruleValuesUnderSwitches(DELEGATION_RULES, switches, {}),
     );
   });
 

@@ -3,7 +3,7 @@ import { DELEGATOR_ALPHABET, type DelegatorEvent } from '../../../model/delegati
 import { delegatorMachine } from '../../../model/delegation/delegator-variants.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK, type Task } from '../../../model/delegation/machines.ts';
-import { FLAWS, TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
+import { EVIDENCE_FLAWS, TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
 import { inFullWords, Walk } from '../walk.ts';
 
@@ -128,7 +128,7 @@ describe('the gate', () => {
     );
   });
 
-  test.each(FLAWS)('GATE-35, 36, AMB-G02: Evidence with the flaw "%s" is noted as refused.', (flaw) => {
+  test.each(EVIDENCE_FLAWS)('GATE-35, 36, AMB-G02: Evidence with the flaw "%s" is noted as refused.', (flaw) => {
     expect(reactionTo([...PENDING, { ...REVERSED, flaw }])).toEqual(
       only(`evidence.received acknowledgement reversed ${flaw} false`),
     );

@@ -10,7 +10,7 @@ import { GATE_STATE_NAMES } from '../../../model/delegation/state-names.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../../model/family/definition.ts';
 import type { Family } from '../../../model/family/family.ts';
 import { observe, resume, send, start, tell } from '../../../model/machine/draft-outputs.ts';
-import { type ChartAction, type NewState, statesIn } from '../../../model/machine/redraw.ts';
+import { type ChartAction, type ChartStateConfig, statesWithPathsIn } from '../../../model/machine/redraw.ts';
 import { SAGA_STATE_NAMES } from '../../../model/saga/state-names.ts';
 import { searchDraft } from '../../../runs/authors/search/search.ts';
 import { EVERY_KIND_OF_STEP } from '../../../runs/extras/sagas/settings.ts';
@@ -111,7 +111,7 @@ describe('what a draft adds is played by search and runs', () => {
   const forgets = { target: '#step.failed', actions: observe({ type: 'journal.appended', entry: 'failed' }) };
 
   test("a provider's timer and message", () => {
-    const notified = (handler: NewState['always']) =>
+    const notified = (handler: ChartStateConfig['always']) =>
       sagaWith({
         provider: ({ redraw }) =>
           redraw(({ committed }) => {
@@ -147,7 +147,7 @@ describe('what a draft adds is played by search and runs', () => {
 });
 
 describe('a name that leads nowhere', () => {
-  const delegator = (action: ChartAction | undefined, on: NewState['on'] = {}, more = {}) =>
+  const delegator = (action: ChartAction | undefined, on: ChartStateConfig['on'] = {}, more = {}) =>
     gateWith(
       {
         delegator: ({ redraw }) =>
@@ -226,8 +226,8 @@ test.each<readonly [Family, unknown, object]>([
   const paths = (inside: object, above: string): readonly string[] =>
     Object.entries(inside).flatMap(([name, below]) => [`${above}${name}`, ...paths(below, `${above}${name}.`)]);
   const drawn = Object.keys(family.parties).flatMap((kind) =>
-    [...statesIn(family.given(draft, act, kind).machine.config as NewState)].map(([, path]) =>
-      [kind, ...path].join('.'),
+    [...statesWithPathsIn(family.uneditedMachineOf(draft, act, kind).machine.config as ChartStateConfig)].map(
+      ([, path]) => [kind, ...path].join('.'),
     ),
   );
   expect(paths(names, '')).toEqual(drawn);

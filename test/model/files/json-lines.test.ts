@@ -3,7 +3,7 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { type JsonLine, JsonLines } from '../../../model/files/json-lines.ts';
-import { LineClock } from '../../../model/files/times.ts';
+import { LineTimeConverter } from '../../../model/files/times.ts';
 import { parsed } from '../../../model/input.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { seen } from '../../extras/incidents/recovery/journal-words.ts';
@@ -91,7 +91,7 @@ test('a problem inside a pretty object has its own line', () => {
 
 describe('times', () => {
   const MS = 1_797_819_000_200;
-  const timeOf = (at: JsonValue) => new LineClock().inMs({ at });
+  const timeOf = (at: JsonValue) => new LineTimeConverter().inMs({ at });
 
   law.prop([fc.integer({ min: 946_684_800_000, max: 4_102_444_799_999 })], { seed: seedOr(15) })(
     'a date is the same in every unit',
@@ -114,7 +114,7 @@ describe('times', () => {
 
   test("a vendor's own field may have a text that begins with a day", () => {
     const line = { at: MS, expires: '2026-12-21 at noon' };
-    expect(new LineClock().inMs(line)).toEqual(parsed(line));
+    expect(new LineTimeConverter().inMs(line)).toEqual(parsed(line));
   });
 
   test.each([

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import * as z from 'zod';
-import { bySchema, readDocument } from '../../../model/files/document.ts';
+import { readDocument, readerFromSchema } from '../../../model/files/document.ts';
 import { programTextOf } from '../../../model/files/encoding.ts';
 
-const kind = { name: 'note', read: bySchema(z.strictObject({ note: z.strictObject({ text: z.string() }) })) };
+const kind = { name: 'note', read: readerFromSchema(z.strictObject({ note: z.strictObject({ text: z.string() }) })) };
 const read = (text: string) => readDocument(Buffer.from(text), kind);
 
 test('YAML that is indented by no-break spaces is refused with that cause alone', () => {

@@ -1,7 +1,7 @@
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { readJsonText } from '../../../model/json/json-text.ts';
-import { nativeJson } from '../../../model/json/native-json.ts';
+import { tryNativeJsonParse } from '../../../model/json/native-json.ts';
 
 const RULES = { nesting: 3 };
 const name = fc.constantFrom('"a"', '"b"', '"\\u0061"', '"a\\":"', '"/"', '"\\/"', '"__proto__"', '"constructor"');
@@ -29,11 +29,11 @@ const { text } = fc.letrec<{ text: string }>((tie) => ({
 }));
 
 test.prop([text], { numRuns: 1_000 })('what is read natively, the strict reader accepts and reads alike', (json) => {
-  const value = nativeJson(json, RULES);
+  const value = tryNativeJsonParse(json, RULES);
   if (value !== undefined) expect(readJsonText(json, RULES)).toEqual({ ok: true, value });
 });
 
 test('usual lines are read natively', () => {
   const line = '{"at": "2026-12-21T03:00:00Z", "steps": [{"step": "pay"}], "note": "say \\"größer\\""}';
-  expect(nativeJson(line, RULES)).toEqual(JSON.parse(line));
+  expect(tryNativeJsonParse(line, RULES)).toEqual(JSON.parse(line));
 });

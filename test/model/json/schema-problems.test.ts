@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { problemsOf } from '../../../model/json/schema-problems.ts';
+import { problemsOfZodIssues } from '../../../model/json/schema-problems.ts';
 
 function problems(schema: z.ZodType, input: unknown) {
-  return problemsOf(schema.safeParse(input).error?.issues ?? [], input);
+  return problemsOfZodIssues(schema.safeParse(input).error?.issues ?? [], input);
 }
 
 describe('what a schema found is told as pointer, reason and remedy', () => {

@@ -2,20 +2,24 @@
 import { expect, test } from 'vitest';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import { parseDraft } from '../../../model/composite/draft.ts';
-import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINE_KINDS } from '../../../model/composite/machines.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
-import { OBSERVABLE } from '../../../model/composite/observable.ts';
+import { ALLOWED_OBSERVATIONS } from '../../../model/composite/observable.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
 import type { Family } from '../../../model/family/family.ts';
-import { causeOf, type Observable, withoutUnattested } from '../../../model/machine/attested.ts';
+import {
+  type AllowedObservations,
+  causeOf,
+  withoutDisallowedObservations,
+} from '../../../model/machine/allowed-observations.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { EVERY_KIND_OF_STEP } from '../../../runs/extras/sagas/settings.ts';
 
-function notesOn(role: RoleMachine, observable: Observable) {
+function notesOn(role: RoleMachine, observable: AllowedObservations) {
   const causes = role.alphabet.map((event) => causeOf(event, role.alphabet, false));
-  return withoutUnattested(new MachineTable(role).closed(), observable, causes).notes;
+  return withoutDisallowedObservations(new MachineTable(role).toCompleteTable(), observable, causes).notes;
 }
 
 const namesOf = (prefix: string, mutations: readonly { id: string }[]) => [
@@ -29,7 +33,8 @@ test.each([...namesOf('', MUTATIONS), 'reference+decision_trust=certificate+coor
   (name) => {
     const draft = parseDraft(name);
     expect(
-      draft.ok && MACHINES.flatMap((kind) => notesOn(MACHINE_BUILDERS[kind](draft.value.rules), OBSERVABLE[kind])),
+      draft.ok &&
+        MACHINE_KINDS.flatMap((kind) => notesOn(MACHINE_BUILDERS[kind](draft.value.rules), ALLOWED_OBSERVATIONS[kind])),
     ).toEqual([]);
   },
 );
@@ -45,6 +50,8 @@ for (const [family, act] of [
     const parties = Object.entries(family.parties);
     expect(
       draft.ok &&
-        parties.flatMap(([machine, { observable }]) => notesOn(family.given(draft.value, act, machine), observable)),
+        parties.flatMap(([machine, { observable }]) =>
+          notesOn(family.uneditedMachineOf(draft.value, act, machine), observable),
+        ),
     ).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { delegationFrom } from '../../../runs/inputs/delegated-task.ts';
 import { draftFrom } from '../../../runs/inputs/documents.ts';
 import { familyDraftFrom } from '../../../runs/inputs/drafts/family-draft.ts';
-import { packaged, STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 import { type Edit, edited } from '../../drafts/edited.ts';
 import { KNOWN } from '../../known.ts';
 import { withNotices } from '../../notices.ts';
@@ -78,14 +78,14 @@ test('a draft of the delegation gate that counts is refused', KNOWN, () => {
       Object.assign(budget.states.held.on, { 'TIMER.retry': { guard: after(1_000), target: 'held' } }),
   });
   const draft = { extends: 'gate-reference', machines: { delegator: machines?.child } };
-  const task = delegationFrom(packaged('examples/a2a/hotel.task.json'));
+  const task = delegationFrom(pathInPackage('examples/a2a/hotel.task.json'));
   expect(() => familyDraftFrom(GATE_FAMILY, 'draft.ts', [task], draft)).toThrow(REFUSAL);
 });
 
 test('a draft on the generic engine that counts is refused', KNOWN, async () => {
   const draft = edited({ child: onFailedRead({ guard: after(1_000), target: RELEASE }) }, { within: () => true });
   const options = { draft, children: 1, allow: 'log-outage', runs: 0, closure: false };
-  await expect(verify(STRICT_EXAMPLE, options)).rejects.toThrow(REFUSAL);
+  await expect(verify(STRICT_EXAMPLE_PATH, options)).rejects.toThrow(REFUSAL);
 });
 
 test('a spare transition whose guard is pure is only noted', async () => {

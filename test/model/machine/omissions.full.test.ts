@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft, REFERENCE, withoutMutation } from '../../../model/composite/draft.ts';
-import { MACHINE_BUILDERS, MACHINES, machineOf } from '../../../model/composite/machines.ts';
-import { marked, omissionMarkedBy } from '../../../model/machine/omission-marks.ts';
-import { omissionsOf, withoutPiece } from '../../../model/machine/omissions.ts';
+import { MACHINE_BUILDERS, MACHINE_KINDS, machineOf } from '../../../model/composite/machines.ts';
+import { omissionMarkedBy, withOmissionMarks } from '../../../model/machine/omission-marks.ts';
+import { machineWithOmission, omissionsOf } from '../../../model/machine/omissions.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 
-const charts = MACHINES.map((kind) => ({ kind, role: MACHINE_BUILDERS[kind](REFERENCE.rules) }));
+const charts = MACHINE_KINDS.map((kind) => ({ kind, role: MACHINE_BUILDERS[kind](REFERENCE.rules) }));
 
 function draft(name: string) {
   const read = parseDraft(name);
@@ -17,7 +17,7 @@ function draft(name: string) {
 function reactions(machine: MachineTable): ReadonlyMap<string, string> {
   return new Map(
     machine
-      .closed()
+      .toCompleteTable()
       .rows.map(([row, next, outputs]) => [machine.rowName(row), JSON.stringify([machine.keys[next], outputs])]),
   );
 }
@@ -33,15 +33,15 @@ describe.each(charts)('the chart of the $kind', ({ role }) => {
 
   test('lacks that and nothing more once it is left out', () => {
     for (const omission of all) {
-      const left = omissionsOf(withoutPiece(role.machine, omission)).length;
+      const left = omissionsOf(machineWithOmission(role.machine, omission)).length;
       expect(left, omission.name).toBeLessThan(all.length);
     }
   });
 
   test('does the same with marks as without', () => {
     const plain = new MachineTable(role);
-    const table = new MachineTable(marked(role));
-    const unmarked = table.closed().rows.flatMap(([row, next, outputs]) => {
+    const table = new MachineTable(withOmissionMarks(role));
+    const unmarked = table.toCompleteTable().rows.flatMap(([row, next, outputs]) => {
       const rest = outputs.filter(
         (each) => each.type !== 'observe' || omissionMarkedBy(each.observation) === undefined,
       );
@@ -56,11 +56,11 @@ describe.each(charts)('the chart of the $kind', ({ role }) => {
 
 test('an omission changes the transitions in which its mark appears, and no other', () => {
   const { role } = charts.find(({ kind }) => kind === 'leg') as (typeof charts)[number];
-  const table = new MachineTable(marked(role));
-  const { rows } = table.closed();
+  const table = new MachineTable(withOmissionMarks(role));
+  const { rows } = table.toCompleteTable();
   const before = reactions(new MachineTable(role));
   for (const omission of omissionsOf(role.machine)) {
-    const after = reactions(new MachineTable({ ...role, machine: withoutPiece(role.machine, omission) }));
+    const after = reactions(new MachineTable({ ...role, machine: machineWithOmission(role.machine, omission) }));
     const touched = rows
       .filter(([, , outputs]) =>
         outputs.some((each) => each.type === 'observe' && omissionMarkedBy(each.observation) === omission.name),
@@ -79,7 +79,7 @@ describe('the name of a draft', () => {
     const silent = new MachineTable(machineOf(draft('reference+omit=child.HOLD.entry/alert'), 'child'));
     const alerts = (table: MachineTable) =>
       table
-        .closed()
+        .toCompleteTable()
         .rows.flatMap(([, , outputs]) => outputs.filter((each) => JSON.stringify(each).includes('EF-048"')));
     const complete = new MachineTable(machineOf(REFERENCE, 'child'));
     expect(alerts(silent).length).toBeLessThan(alerts(complete).length);

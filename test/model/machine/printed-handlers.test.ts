@@ -5,12 +5,12 @@ import { assign } from 'xstate';
 import { outputs } from '../../../index.ts';
 import { parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
 import { runChartEdit, runChartEdits } from '../../../model/composite/edited-charts.ts';
-import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINE_KINDS } from '../../../model/composite/machines.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { outlineOf } from '../../../model/machine/outline.ts';
-import { branchesIn, branchesOf, statesIn } from '../../../model/machine/redraw.ts';
-import { prunedChart, usedIn } from '../../../model/plain/pruned.ts';
+import { branchesIn, branchesOf, statesWithPathsIn } from '../../../model/machine/redraw.ts';
+import { chartWithoutUnreachableParts, reachableStatesAndTransitions } from '../../../model/plain/pruned.ts';
 import { delegationFrom } from '../../../runs/inputs/delegated-task.ts';
 import { familyDraftFrom } from '../../../runs/inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK } from '../../../runs/inputs/examples.ts';
@@ -18,8 +18,8 @@ import { EVERY_KIND_OF_TASK } from '../../../runs/inputs/examples.ts';
 const task = delegationFrom(String(EVERY_KIND_OF_TASK[0]));
 const gate = familyDraftFrom(GATE_FAMILY, 'gate-reference', [task]);
 const ROLES = Object.fromEntries([
-  ...MACHINES.map((kind) => [kind, MACHINE_BUILDERS[kind](REFERENCE.rules)]),
-  ...Object.keys(GATE_FAMILY.parties).map((name) => [name, GATE_FAMILY.given(gate, task, name)]),
+  ...MACHINE_KINDS.map((kind) => [kind, MACHINE_BUILDERS[kind](REFERENCE.rules)]),
+  ...Object.keys(GATE_FAMILY.parties).map((name) => [name, GATE_FAMILY.uneditedMachineOf(gate, task, name)]),
 ]);
 
 // biome-ignore lint/suspicious/noExplicitAny: authors edit charts without types too
@@ -30,9 +30,9 @@ const stateAt = (chart: Chart, path: readonly string[]) => path.reduce((state, n
 
 test.each(Object.keys(ROLES))('seeded edits of the printed %s take effect or are refused', async (name) => {
   const { machine } = ROLES[name];
-  const used = usedIn(ROLES[name]);
-  const printed = prunedChart(ROLES[name]);
-  const handlers = [...statesIn(printed)].flatMap(([state, path]) =>
+  const used = reachableStatesAndTransitions(ROLES[name]);
+  const printed = chartWithoutUnreachableParts(ROLES[name]);
+  const handlers = [...statesWithPathsIn(printed)].flatMap(([state, path]) =>
     Object.entries(state.on ?? {}).map(([event, handler]) => ({ path, event, isList: Array.isArray(handler) })),
   );
   const targets = Object.keys(printed.states ?? {}).map((state) => `#${machine.id}.${state}`);
@@ -71,7 +71,8 @@ test.each(Object.keys(ROLES))('seeded edits of the printed %s take effect or are
   expect(taken).toBeGreaterThan(0);
 });
 
-const printedChild = (edit: (chart: Chart) => unknown): Chart => prunedChart(edited('child', edit).role);
+const printedChild = (edit: (chart: Chart) => unknown): Chart =>
+  chartWithoutUnreachableParts(edited('child', edit).role);
 const waiting = (chart: Chart) => chart.states.PREPARED.states.waiting;
 const RELEASE = '#child.RELEASE_DUE';
 const never = () => false;
@@ -132,7 +133,9 @@ test('the guide: replace a named guard', () => {
     ROLES.child,
     {},
   );
-  expect([waiting(prunedChart(provided.role)).on['TIMER.reservation'].target, provided.notes]).toEqual([RELEASE, []]);
+  expect([waiting(chartWithoutUnreachableParts(provided.role)).on['TIMER.reservation'].target, provided.notes]).toEqual(
+    [RELEASE, []],
+  );
 });
 
 test.each<[(chart: Chart) => unknown, string]>([
@@ -188,9 +191,9 @@ test('a mutation that is added to a file does not draw the edit to its own branc
       waiting(chart).on['TIMER.reservation'].target = 'casing';
     });
   const timerUnder = (rules: typeof REFERENCE.rules) =>
-    waiting(prunedChart(runChartEdits({ child }, rules, REFERENCE.rules, () => {}).charts.child as Chart)).on[
-      'TIMER.reservation'
-    ].target;
+    waiting(
+      chartWithoutUnreachableParts(runChartEdits({ child }, rules, REFERENCE.rules, () => {}).charts.child as Chart),
+    ).on['TIMER.reservation'].target;
   expect(timerUnder(REFERENCE.rules)).toBe('casing');
   expect(timerUnder(mutated.value.rules)).toBe(RELEASE);
 });

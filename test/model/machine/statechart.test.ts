@@ -6,13 +6,13 @@ import { statechart, statechartDot } from '../../../model/machine/statechart.ts'
 import { MachineTable } from '../../../model/machine/table.ts';
 import { rulesOfDraft } from '../walk.ts';
 
-const closed = (rules: typeof REFERENCE.rules) => new MachineTable(machineOf({ rules }, 'child')).closed();
+const closed = (rules: typeof REFERENCE.rules) => new MachineTable(machineOf({ rules }, 'child')).toCompleteTable();
 
 test('a closed machine makes a table that reacts to everything as the one that it came from', () => {
   const first = new MachineTable(machineOf(REFERENCE, 'child'));
-  const again = new MachineTable(JSON.parse(JSON.stringify(first.closed())));
+  const again = new MachineTable(JSON.parse(JSON.stringify(first.toCompleteTable())));
   const rows = (table: MachineTable) => {
-    const count = table.close() * table.events.length;
+    const count = table.computeAllRows() * table.events.length;
     return Array.from({ length: count }, (_, row) => [table.next[row], table.ignored[row], table.outputs[row]]);
   };
   expect(again.keys).toEqual(first.keys);

@@ -146,7 +146,7 @@ describe('a machine whose config is clean but whose actions are not', () => {
       on: { GO: { actions: 'it' } },
     } as never) as unknown as AnyStateMachine;
     expect(subsetViolations(machine)).toEqual([]);
-    return () => new MachineTable({ role: 'x', machine, alphabet: [{ type: 'GO' }] }).close();
+    return () => new MachineTable({ role: 'x', machine, alphabet: [{ type: 'GO' }] }).computeAllRows();
   };
 
   test.each<[string, unknown]>([

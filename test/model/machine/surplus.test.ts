@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { runChartEdit } from '../../../model/composite/edited-charts.ts';
-import { watchingAmbient } from '../../../model/machine/ambient.ts';
+import { watchingClockAndRandom } from '../../../model/machine/ambient.ts';
 import { warningsIn } from '../../../model/machine/surplus.ts';
 import * as authoring from '../../../runs/authoring.ts';
 
@@ -21,7 +21,7 @@ test('data that nothing reads gets a warning, and is refused if a guard reads it
   expect(action).toEqual(tell('ASK'));
   expect(warningsIn([action])).toEqual({ warnings: [expect.stringMatching(/^tell\(\) in line \d+ takes 1 argument/)] });
   expect(warningsIn([action, { guard: (event: { epoch: number }) => event.epoch > 1 }]).refusal).toContain('"epoch"');
-  expect(() => watchingAmbient(() => tell('ASK', { epoch: 2 }))).toThrow('has no effect');
+  expect(() => watchingClockAndRandom(() => tell('ASK', { epoch: 2 }))).toThrow('has no effect');
 });
 
 test('the index and the list that `map` adds are no surplus', () => {

@@ -22,17 +22,17 @@ const REFERENCES: readonly (readonly [string, RoleMachine, number])[] = [
 
 test.each(REFERENCES)('the %s of the reference closes', (_, machine, states) => {
   const table = new MachineTable(machine);
-  expect(table.close()).toBe(states);
+  expect(table.computeAllRows()).toBe(states);
   expect(table.next.subarray(0, states * table.events.length)).not.toContain(-1);
 });
 
 test.each(REFERENCES)('closing the %s twice gives the same', (_, machine) => {
   const once = new MachineTable(machine);
-  once.close();
+  once.computeAllRows();
   const twice = new MachineTable(machine);
-  twice.close();
+  twice.computeAllRows();
   const before = [...once.outputs];
-  once.close();
+  once.computeAllRows();
   for (const other of [twice, { ...once, outputs: before }]) {
     expect(other.keys).toEqual(once.keys);
     expect(other.next).toEqual(once.next);
@@ -115,8 +115,8 @@ describe('a row', () => {
 
 test.each(REFERENCES)('a part of the %s has the rows of its first states', (_, machine) => {
   const table = new MachineTable(machine);
-  const [part, whole] = [table.partFrom([table.initial]), new MachineTable(machine)];
-  whole.close();
+  const [part, whole] = [table.subTableOfStates([table.initial]), new MachineTable(machine)];
+  whole.computeAllRows();
   expect(part.states[0]?.key).toBe(whole.keys[0]);
   expect(part.rows.length).toBeGreaterThan(0);
   for (const [row, to, outputs] of part.rows.filter(([row]) => row < table.events.length)) {
@@ -134,8 +134,8 @@ describe('a machine that does not close', () => {
 
   test('is refused at the limit, which says so, with the state and the event that grow', () => {
     const table = new MachineTable(source, { states: 100 });
-    expect(() => table.close()).toThrow(MachineRefused);
-    expect(() => new MachineTable(source, { states: 100 }).close()).toThrow(
+    expect(() => table.computeAllRows()).toThrow(MachineRefused);
+    expect(() => new MachineTable(source, { states: 100 }).computeAllRows()).toThrow(
       /more than 100 states.*does not close; it still grows where .*"n":99.* hears GO/,
     );
   });
@@ -160,8 +160,8 @@ test('a guard that throws is a fault of the draft, named with its state and even
   };
   const machine = setup({ guards }).createMachine({ on: { GO: { guard: 'broken', actions: [] } } });
   const table = new MachineTable({ role: 'x', machine, alphabet: [{ type: 'GO' }] });
-  expect(() => table.close()).toThrow(MachineRefused);
-  expect(() => table.close()).toThrow(/x: .* on GO: .*boom/s);
+  expect(() => table.computeAllRows()).toThrow(MachineRefused);
+  expect(() => table.computeAllRows()).toThrow(/x: .* on GO: .*boom/s);
 });
 
 test('a machine that acts before its first event is refused', () => {

@@ -5,24 +5,24 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type AnyStateMachine, createActor, createMachine } from 'xstate';
 import { referenceChild } from '../../../model/composite/child.ts';
-import { foldHolds, foldsOf } from '../../../model/composite/coordinator.ts';
+import { builtInFoldsOf, foldHolds } from '../../../model/composite/coordinator.ts';
 import { referenceHead } from '../../../model/composite/coordinator-head.ts';
 import { referenceLeg } from '../../../model/composite/coordinator-leg.ts';
 import { referenceLog } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { MACHINE_BUILDERS } from '../../../model/composite/machines.ts';
-import { legEvent } from '../../../model/composite/received-events.ts';
+import { legEventOfMessage } from '../../../model/composite/received-events.ts';
 import { delegatorMachine } from '../../../model/delegation/delegator-variants.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
 import { stateKey } from '../../../model/machine/chart-states.ts';
-import { branchesIn, handlersIn, statesIn } from '../../../model/machine/redraw.ts';
+import { branchesIn, handlersIn, statesWithPathsIn } from '../../../model/machine/redraw.ts';
 import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { CHILD_STATES } from '../../../model/names.ts';
-import { addresseesOf, type CompositeMessage } from '../../../model/outputs.ts';
+import { type CompositeMessage, childGroupsOfOrder } from '../../../model/outputs.ts';
 import { child, coordinator, gate, log } from '../../../model/plain/index.ts';
-import { prunedChart } from '../../../model/plain/pruned.ts';
+import { chartWithoutUnreachableParts } from '../../../model/plain/pruned.ts';
 import { byLevel } from '../../level.ts';
 import { seedOr } from '../../search.ts';
 
@@ -50,7 +50,7 @@ test.each<readonly [string, AnyStateMachine, RoleMachine, number]>([
   ['gate', gate, GATE, 100],
 ])('%s takes every event in every state as the reference does', (_, machine, role, least) => {
   const table = new MachineTable({ ...role, alphabet: role.alphabet.filter(({ type }) => !OF_FAULTS.test(type)) });
-  expect(table.close()).toBeGreaterThanOrEqual(least);
+  expect(table.computeAllRows()).toBeGreaterThanOrEqual(least);
   expect(stateKey(createActor(machine).getSnapshot())).toBe(table.keys[0]);
   /** By the number of the state, in the order in which the table has found them. */
   const snapshots = [createActor(machine).getPersistedSnapshot()];
@@ -89,7 +89,7 @@ describe('the coordinator', () => {
         if (output.type !== 'tell') outputs.push(output);
         else
           for (const place of CHILDREN.keys())
-            if (addresseesOf(output.order).includes(place < 2 ? 'preparing' : 'optional'))
+            if (childGroupsOfOrder(output.order).includes(place < 2 ? 'preparing' : 'optional'))
               atLeg(place, { type: output.order });
       }
       return head.ignored[row] === 0;
@@ -97,12 +97,12 @@ describe('the coordinator', () => {
     const folds = (): boolean => {
       const tags = states.legs.map((state) => leg.tags[state] as ReadonlySet<string>);
       const legs = { preparing: tags.slice(0, 2), optional: tags.slice(2) };
-      return foldsOf(rules).some((fold) => foldHolds(fold, legs) && atHead(fold.event));
+      return builtInFoldsOf(rules).some((fold) => foldHolds(fold, legs) && atHead(fold.event));
     };
     const send = ({ child: from, ...event }: EventObject & { readonly child?: string }): readonly unknown[] => {
       outputs = [];
       if (from === undefined) atHead(event);
-      else atLeg(CHILDREN.indexOf(from), legEvent(event as CompositeMessage));
+      else atLeg(CHILDREN.indexOf(from), legEventOfMessage(event as CompositeMessage));
       while (folds());
       return outputs;
     };
@@ -176,10 +176,10 @@ test.each<readonly [string, RoleMachine]>([
   ['the head', MACHINE_BUILDERS.head(rules)],
   ['the leg', MACHINE_BUILDERS.leg(rules)],
 ])('the pruned chart of %s, as JSON, has the transitions of the whole chart', (_, role) => {
-  const machine = createMachine(JSON.parse(JSON.stringify(prunedChart(role)))).provide(
+  const machine = createMachine(JSON.parse(JSON.stringify(chartWithoutUnreachableParts(role)))).provide(
     role.machine.implementations as never,
   );
-  expect(new MachineTable({ ...role, machine }).closed()).toEqual(new MachineTable(role).closed());
+  expect(new MachineTable({ ...role, machine }).toCompleteTable()).toEqual(new MachineTable(role).toCompleteTable());
 });
 
 test.each([
@@ -201,6 +201,6 @@ test.each<readonly [string, AnyStateMachine, RoleMachine]>([
   ['log', referenceLog(), MACHINE_BUILDERS.log(rules)],
 ])('the reference takes every branch in the source of its %s', (_, machine, role) => {
   const count = (chart: object) =>
-    [...statesIn(chart)].flatMap(([state]) => handlersIn(state).flatMap(branchesIn)).length;
-  expect(count(prunedChart({ ...role, machine }))).toBe(count(machine.config));
+    [...statesWithPathsIn(chart)].flatMap(([state]) => handlersIn(state).flatMap(branchesIn)).length;
+  expect(count(chartWithoutUnreachableParts({ ...role, machine }))).toBe(count(machine.config));
 });

@@ -1,7 +1,7 @@
 /** The quick comparison of data may stand in for the comparison of texts only if it never takes different data for equal. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dataText, isSameData, renamed, sealed } from '../../../model/system/data.ts';
+import { dataText, frozenDataCopy, isSameData, withPartiesRenamed } from '../../../model/system/data.ts';
 import { reorderedFields } from '../../../model/system/other-orders.ts';
 import { seedOr } from '../../search.ts';
 
@@ -30,7 +30,7 @@ test('data in another order is the same data, and has the same text', async () =
   await fc.assert(
     fc.property(data, fc.integer({ min: 1, max: 6 }), (value, variant) => {
       const reordered = reorderedFields({ value }, variant).value;
-      expect(isSameData(sealed(value), reordered)).toBe(true);
+      expect(isSameData(frozenDataCopy(value), reordered)).toBe(true);
       expect(dataText(reordered)).toBe(dataText(value));
     }),
     RUNS,
@@ -43,7 +43,7 @@ test('exchanging two names twice gives the same data', async () => {
     ['node 2', 'node 1'],
   ]);
   await fc.assert(
-    fc.property(data, (value) => isSameData(renamed(renamed(value, names), names), value)),
+    fc.property(data, (value) => isSameData(withPartiesRenamed(withPartiesRenamed(value, names), names), value)),
     RUNS,
   );
 });
@@ -75,5 +75,5 @@ test('if two keys get the same name, the entry that is kept does not depend on t
     ['a', '?'],
     ['b', '?'],
   ]);
-  expect(renamed({ a: 1, b: 2 }, mask)).toEqual(renamed({ a: 2, b: 1 }, mask));
+  expect(withPartiesRenamed({ a: 1, b: 2 }, mask)).toEqual(withPartiesRenamed({ a: 2, b: 1 }, mask));
 });

@@ -1,7 +1,7 @@
 /** The reason that a trace gives for a violation is what the child reacted to last. */
 import { expect, test } from 'vitest';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
-import { reasonInTrace } from '../../../properties/composite/reasons.ts';
+import { diagnoseViolationFromTrace } from '../../../properties/composite/reasons.ts';
 
 const ofPay = (...bodies: readonly ObservationBody[]): readonly Observation[] =>
   [{ type: 'prepared' }, ...bodies].map(
@@ -38,5 +38,5 @@ const ROWS: readonly [code: string | undefined, property: string, ...bodies: Obs
 
 for (const [code, property, ...bodies] of ROWS)
   test(`${code ?? 'no reason'} for ${property}`, () => {
-    expect(reasonInTrace(property, ofPay(...bodies))?.code).toBe(code && `composite/${code}`);
+    expect(diagnoseViolationFromTrace(property, ofPay(...bodies))?.code).toBe(code && `composite/${code}`);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ObligationState, TerminalStatus, Testimony } from '../../../model/delegation/vocabulary.ts';
+import type { ObligationState, StatedOutcome, TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import { GATE_RELEASE, GATE_SKIP, GATE_TIMEOUT } from '../../../properties/delegation/release.ts';
 import type { Property } from '../../../properties/property.ts';
@@ -12,11 +12,11 @@ const own = (body: ObservationBody): Line => ['delegator', body];
 const delegates = (taskClass: string, hasSharedCoordinator = false): Line =>
   own({ type: 'task.delegated', taskClass, organization: 'supplier', hasSharedCoordinator });
 const hears = (status: TerminalStatus): Line => own({ type: 'status.received', status, recorded: true });
-const receives = (says: Testimony, accepted = true): Line =>
+const receives = (says: StatedOutcome, accepted = true): Line =>
   own({ type: 'evidence.received', evidence: says === 'nothing' ? 'declaration' : 'acknowledgement', says, accepted });
 const becomes = (state: ObligationState): Line => own({ type: 'obligation', state });
 const fires = (timer: string, role: Line[0] = 'delegator'): Line => [role, { type: 'timer.fired', timer }];
-const sends = (says: Testimony): Line => [
+const sends = (says: StatedOutcome): Line => [
   'organization',
   { type: 'evidence.sent', evidence: 'acknowledgement', says, key: 1 },
 ];

@@ -2,7 +2,7 @@
  * The three closures of AMB-X02, composites that post in part, and separate duties, each beside a correct saga. `pay` is a
  * composite, or a task of another organization.
  */
-import type { Closure } from '../../../model/saga/observations.ts';
+import type { ReversalProof } from '../../../model/saga/observations.ts';
 import type { Lines } from '../field-words.ts';
 import {
   books,
@@ -18,10 +18,10 @@ import {
   undoes,
 } from './words.ts';
 
-const startsAs = (...closures: readonly Closure[]): Lines => [
+const startsAs = (...closures: readonly ReversalProof[]): Lines => [
   ['K', { type: 'saga.started', steps: [{ step: 'pay', closures: [...closures] }] }],
 ];
-const proves = (closure: Closure): Lines => [['Sink', { type: 'inverse.proved', closure }, 'pay']];
+const proves = (closure: ReversalProof): Lines => [['Sink', { type: 'inverse.proved', closure }, 'pay']];
 const accepts: Lines = [['owner', { type: 'residual.accepted' }, 'pay']];
 /** Some of its sinks post, and the others never will. */
 const doesInPart: Lines = [

@@ -1,10 +1,10 @@
 /** The cause of a failure of hooks says what the run has shown, and its fix follows from the kind of interruption. */
 import { expect, test } from 'vitest';
-import type { Code } from '../../../conformance/hooks/record/violation.ts';
+import type { ViolationCode } from '../../../conformance/hooks/record/violation.ts';
 import { type Circumstances, HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
 import { explain } from '../../../reports/explanation/index.ts';
 
-const adviceFor = (code: Code, facts: Readonly<Record<string, string>>) =>
+const adviceFor = (code: ViolationCode, facts: Readonly<Record<string, string>>) =>
   explain({
     id: null,
     label: 'a-case',
@@ -56,10 +56,10 @@ test.each<[Circumstances, string | null]>([
 });
 
 test('no code brings a cause of its own', () => {
-  for (const code of Object.keys(HOOKS_REASONS) as Code[]) expect(adviceFor(code, {}).cause, code).toBeNull();
+  for (const code of Object.keys(HOOKS_REASONS) as ViolationCode[]) expect(adviceFor(code, {}).cause, code).toBeNull();
 });
 
-test.each<[Code, Circumstances, string]>([
+test.each<[ViolationCode, Circumstances, string]>([
   ['hooks/wrong-balance', { after: 'rival of another key' }, "lock the account's row"],
   ['hooks/wrong-balance', { after: 'error', at: 'store', interrupted: 'post', response: 'done' }, 'also of its COMMIT'],
   [

@@ -1,6 +1,6 @@
 /** Terminal, page, JUnit and CTRF give one count, one order and one numbering of steps for the same run of a real suite. */
 import { beforeAll, expect, test } from 'vitest';
-import { formatted, PLAIN, type RunFormat } from '../../../reports/index.ts';
+import { formatted, NO_COLOURS, type RunFormat } from '../../../reports/index.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { readCtrf, readJunit } from '../formats/readers.ts';
 import { ASSETS } from '../html/assets.ts';
@@ -8,7 +8,7 @@ import { textOf } from '../html/timelines.ts';
 import { parseXml } from '../xml.ts';
 
 const CASES = ['good-handle-is-prepared', 'timer-log-empty', 'cas-lost-to-abort', 'handle-has-expired'];
-const means = { paint: PLAIN, clauseText: () => undefined, clausesOf: () => [], meaningOf: () => undefined };
+const means = { paint: NO_COLOURS, clauseText: () => undefined, clausesOf: () => [], meaningOf: () => undefined };
 
 let terminal = '';
 let as: (format: RunFormat) => string;

@@ -4,9 +4,9 @@ import { CLAUSES } from '../../../model/registry/index.ts';
 import { ALL_PROPERTIES } from '../../../properties/registry.ts';
 import { REASONS, type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { Check, Evidence } from '../../../reports/check.ts';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { causesOf, explain } from '../../../reports/explanation/index.ts';
 import { ADVICE, type ExplanationRow, HARMS } from '../../../reports/explanation/rules/index.ts';
-import { PLAIN } from '../../../reports/paint.ts';
 import { explanationLines } from '../../../reports/text/failure.ts';
 import { ROLES } from '../../../runs/roles.ts';
 
@@ -83,7 +83,7 @@ describe('harm, cause and fix', () => {
     const steps = Array.from({ length: 30 }, (_, step) => `${step} ${'word '.repeat(step % 2 === 0 ? 3 : 25)}`);
     for (const id of new Set<string>(RULES.flatMap(([, ids]) => ids))) {
       const explanation = explain(failed('a-case', [`${id}: something`], steps).shows[0]);
-      const first = explanationLines(explanation, PLAIN).slice(0, 10).join(' ').replace(/ +/g, ' ');
+      const first = explanationLines(explanation, NO_COLOURS).slice(0, 10).join(' ').replace(/ +/g, ' ');
       for (const text of [explanation.harm, explanation.cause, explanation.fix])
         expect(first, id).toContain(text ?? '');
     }

@@ -2,7 +2,7 @@
 import { fc } from '@fast-check/vitest';
 import { PROPERTY_VERDICTS } from '../../../properties/results/verdict.ts';
 import { type Check, type Evidence, SUITES } from '../../../reports/check.ts';
-import type { RunEnvelope, RunRecord } from '../../../reports/run/record.ts';
+import type { RunRecord, RunTimings } from '../../../reports/run/record.ts';
 import { anyText } from '../arbitraries.ts';
 
 const HOSTILE = [
@@ -79,7 +79,7 @@ export const anyRun: fc.Arbitrary<RunRecord> = fc.record({
   ),
 });
 
-export const anyEnvelope: fc.Arbitrary<RunEnvelope> = fc.record({
+export const anyEnvelope: fc.Arbitrary<RunTimings> = fc.record({
   startedAt: fc.nat(),
   endedAt: fc.nat(),
   host: text,

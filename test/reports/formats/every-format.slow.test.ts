@@ -4,22 +4,22 @@ import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { isWarning } from '../../../properties/results/remarks/index.ts';
 import type { Conclusion } from '../../../reports/checks.ts';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { formatted, RUN_FORMATS, type RunFormat } from '../../../reports/formats/index.ts';
-import { PLAIN } from '../../../reports/paint.ts';
 import { remarksOfRun } from '../../../reports/run/about.ts';
-import type { RunEnvelope, RunRecord } from '../../../reports/run/record.ts';
+import type { RunRecord, RunTimings } from '../../../reports/run/record.ts';
 import { ASSETS } from '../html/assets.ts';
 import { anyEnvelope, anyRun } from './any-run.ts';
 import { readCommands, readCtrf, readJunit, readSarif, tokensOf } from './readers.ts';
 
 const means = {
-  paint: PLAIN,
+  paint: NO_COLOURS,
   clauseText: (id: string) => `what ${id} says`,
   clausesOf: () => [],
   meaningOf: () => undefined,
   pageAssets: () => ASSETS,
 };
-const as = (format: RunFormat, run: RunRecord, envelope: RunEnvelope | null = null) =>
+const as = (format: RunFormat, run: RunRecord, envelope: RunTimings | null = null) =>
   formatted(format, run, envelope, means);
 
 /** Written down again here, from what a gate needs and not from the code, so that one mistake does not fit all formats. */

@@ -1,12 +1,12 @@
 /** Every format as its readers get it, and what is special about each. */
 import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { annotations } from '../../../reports/formats/annotations.ts';
 import { implementationStatus } from '../../../reports/formats/implementation-status.ts';
 import { formatted, type RunFormat } from '../../../reports/formats/index.ts';
 import { markdown } from '../../../reports/formats/markdown.ts';
 import { sarif } from '../../../reports/formats/sarif.ts';
-import { PLAIN } from '../../../reports/paint.ts';
 import type { RunRecord } from '../../../reports/run/record.ts';
 import { ASSETS } from '../html/assets.ts';
 import { anyEnvelope, anyRun } from './any-run.ts';
@@ -45,7 +45,7 @@ describe('formats of a run', () => {
   test.each(SHOWN)('%s shows the sample %s', async (format, name, file) => {
     const clauseText = (id: string) => (id === 'CEF-TIM-06' ? 'A timer asks the log first.' : undefined);
     const text = formatted(format, sample(name), ENVELOPE, {
-      paint: PLAIN,
+      paint: NO_COLOURS,
       clauseText,
       clausesOf: () => [],
       meaningOf: () => undefined,

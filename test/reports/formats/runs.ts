@@ -4,7 +4,7 @@ import type { ConformanceResult, FailureSummary } from '../../../properties/resu
 import { checksOf, conclusionOf } from '../../../reports/checks.ts';
 import type { Report } from '../../../reports/report.ts';
 import { factsOfReport } from '../../../reports/run/about.ts';
-import type { RunEnvelope, RunRecord } from '../../../reports/run/record.ts';
+import type { RunRecord, RunTimings } from '../../../reports/run/record.ts';
 import { exitCode } from '../../../runs/exit-code.ts';
 import { CAMPAIGN, MAIN, REFUSED } from '../sample.ts';
 
@@ -128,7 +128,7 @@ export const SAMPLES: Readonly<Record<string, RunRecord>> = {
   },
 };
 
-export const ENVELOPE: RunEnvelope = {
+export const ENVELOPE: RunTimings = {
   startedAt: 1_790_000_000_000,
   endedAt: 1_790_000_012_300,
   host: 'runner-7',

@@ -8,7 +8,7 @@ import formats from 'ajv-formats';
 import { schema as ctrfSchema } from 'ctrf';
 import { beforeAll, describe, expect } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
-import { oneLine, truncated } from '../../../reports/characters.ts';
+import { sanitizedLine, truncated } from '../../../reports/characters.ts';
 import { ctrf } from '../../../reports/formats/ctrf.ts';
 import { junit } from '../../../reports/formats/junit.ts';
 import { sarif } from '../../../reports/formats/sarif.ts';
@@ -102,7 +102,7 @@ describe('sequence diagrams', () => {
   const { mermaid } = globalThis as unknown as { readonly mermaid: Mermaid };
   /** Whole, unless its references could take the diagram beyond Mermaid's limit. */
   const shown = (text: string, longest: number) => {
-    const whole = oneLine(text).trim();
+    const whole = sanitizedLine(text).trim();
     const written = whole.replace(/[^\p{L}\p{N} .,()'/+=_?!-]/gu, (each) => `#${each.codePointAt(0)};`);
     return (written.length <= 6 * longest ? whole : truncated(whole, longest).trim()) || '(nothing)';
   };

@@ -1,12 +1,12 @@
 /** A report of several runs has each of them, and is red wherever the red one stands. */
 import { describe, expect, test } from 'vitest';
-import { formatted, formattedTogether, PLAIN, type RunFormat, type RunRecord } from '../../../reports/index.ts';
+import { formatted, formattedTogether, NO_COLOURS, type RunFormat, type RunRecord } from '../../../reports/index.ts';
 import { ASSETS } from '../html/assets.ts';
 import { readCommands, readCtrf, readJunit } from './readers.ts';
 import { ENVELOPE, SAMPLES } from './runs.ts';
 
 const MEANS = {
-  paint: PLAIN,
+  paint: NO_COLOURS,
   clauseText: () => undefined,
   clausesOf: () => [],
   meaningOf: () => undefined,

@@ -5,12 +5,12 @@ import { placedChecksOf } from '../../../reports/policy/baseline.ts';
 import {
   type Baseline,
   baselineSchema,
+  type ChangesSinceRun,
   decideGate,
   EMPTY_BASELINE,
-  type GivenRun,
+  type InspectedRun,
   policyOf,
   policySchema,
-  type Since,
   updatedBaseline,
 } from '../../../reports/policy/index.ts';
 import type { Job, RunRecord } from '../../../reports/run/index.ts';
@@ -46,7 +46,7 @@ const run = (checks: readonly Check[], facts: Readonly<Record<string, string | n
 const GOOD = run([check('CEF-TIM-06'), check('CEF-TIM-07'), check('CEF-X', 'violated', false)]);
 const POLICY = policyOf([GOOD]);
 const TODAY = '2027-01-31';
-const given = (record: RunRecord, since: Partial<Since> = {}): GivenRun => ({
+const given = (record: RunRecord, since: Partial<ChangesSinceRun> = {}): InspectedRun => ({
   path: 'a.ndjson',
   record,
   changed: [],
@@ -187,7 +187,7 @@ describe('a gate', () => {
 
   test('takes a run of something that has changed since for none, and forgets it once that was run again', () => {
     const old = given(BAD, { changed: ['sink.py'] });
-    const said = (...runs: readonly GivenRun[]) => decideGate(POLICY, EMPTY_BASELINE, runs, TODAY);
+    const said = (...runs: readonly InspectedRun[]) => decideGate(POLICY, EMPTY_BASELINE, runs, TODAY);
     expect(said(given(GOOD, { changed: ['sink.py'] }))).toMatchObject({
       answer: 'missing',
       reasons: [{ why: expect.stringContaining('sink.py has changed since a.ndjson: run it again') }],
@@ -286,14 +286,14 @@ describe('a gate', () => {
   });
 
   test('leaves a shard alone beside the whole that has all that it found, and beside no other', () => {
-    const part = (record: RunRecord): GivenRun =>
+    const part = (record: RunRecord): InspectedRun =>
       given({
         ...record,
         header: { ...record.header, shard: { index: 1, of: 2 } },
         checks: record.checks.filter(({ verdict }) => verdict === 'violated'),
         end: { conclusion: 'part', exitCode: 0 },
       });
-    const said = (...runs: readonly GivenRun[]) =>
+    const said = (...runs: readonly InspectedRun[]) =>
       decideGate(POLICY, baseline('2028-01-01'), runs, TODAY, null).reasons.flatMap(({ answer, why }) =>
         answer === 'yes' || why.includes('holds again') ? [] : [why],
       );
@@ -309,13 +309,14 @@ describe('a gate', () => {
       return { ...record, header: { ...record.header, files: [{ path: 'sink.py', digest }] } };
     };
     const broken = run([check('it started', 'not judged')], { requirements: '' });
-    const said = (...runs: readonly GivenRun[]) => decideGate(POLICY, EMPTY_BASELINE, runs, TODAY).answer;
+    const said = (...runs: readonly InspectedRun[]) => decideGate(POLICY, EMPTY_BASELINE, runs, TODAY).answer;
     expect(said(given(of('new', GOOD)), given(of('old', broken), { changed: ['sink.py'] }))).toBe('yes');
     expect(said(given(of('new', GOOD)), given(of('new', broken)))).toBe('missing');
   });
 
   test('lets a smaller run lie beside one that is large enough, as long as it holds', () => {
-    const other = (record: RunRecord): GivenRun => given({ ...record, header: { ...record.header, plan: 'one case' } });
+    const other = (record: RunRecord): InspectedRun =>
+      given({ ...record, header: { ...record.header, plan: 'one case' } });
     const said = (small: RunRecord) => decideGate(POLICY, EMPTY_BASELINE, [given(GOOD), other(small)], TODAY).answer;
     expect(said(run([check('CEF-TIM-06')]))).toBe('yes');
     expect(said(run([check('CEF-TIM-06', 'violated')]))).toBe('no');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { effortOf, leftOpen, weaknesses } from '../../../reports/policy/effort.ts';
-import { classified, PLAN_MEMBERS, type PlanFieldTable, type PlanKind } from '../../../reports/policy/plan-members.ts';
+import { effortOf, unconstrainedEffort, weaknesses } from '../../../reports/policy/effort.ts';
+import { classified, PLAN_FIELDS, type PlanFieldTable, type PlanKind } from '../../../reports/policy/plan-members.ts';
 
 const EFFECTS = { isPruned: true, only: null };
 const COMPOSITES = { children: 2 };
@@ -61,11 +61,11 @@ test.for(WEAKENED)(
     expect(weaknesses(asked, asked)).toEqual([]);
     expect(weaknesses(asked, weaker)).not.toEqual([]);
     expect(weaknesses({}, weaker)).toEqual([]);
-    expect(leftOpen({}, asked)).not.toEqual([]);
+    expect(unconstrainedEffort({}, asked)).not.toEqual([]);
   },
 );
 
-const WITH_WARNING_RULES = Object.entries(PLAN_MEMBERS)
+const WITH_WARNING_RULES = Object.entries(PLAN_FIELDS)
   .filter(([kind, members]) => kind !== 'main' && 'warningRules' in members)
   .map(([kind]) => `${kind}.warningRules`);
 
@@ -85,7 +85,7 @@ const comparedIn = (members: PlanFieldTable, prefix: string): readonly string[] 
   });
 
 test('each member that adds to the effort has a row above', () => {
-  const { main: _sameAsCampaign, ...kinds } = PLAN_MEMBERS;
+  const { main: _sameAsCampaign, ...kinds } = PLAN_FIELDS;
   const compared = Object.entries(kinds).flatMap(([kind, members]) => comparedIn(members, kind));
   expect(new Set([...WEAKENED.map(([path]) => path), ...WITH_WARNING_RULES])).toEqual(new Set(compared));
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { decisionText, PLAIN } from '../../../reports/index.ts';
-import type { Reason } from '../../../reports/policy/reason.ts';
+import { decisionText, NO_COLOURS } from '../../../reports/index.ts';
+import type { GateReason } from '../../../reports/policy/reason.ts';
 
-const OUTDATED: Reason = { answer: 'missing', about: 'hooks', run: null, why: 'hooks.ts has changed' };
-const FAILED: Reason = { ...OUTDATED, run: 'first', why: 'hooks.ts has changed. It did not pass' };
+const OUTDATED: GateReason = { answer: 'missing', about: 'hooks', run: null, why: 'hooks.ts has changed' };
+const FAILED: GateReason = { ...OUTDATED, run: 'first', why: 'hooks.ts has changed. It did not pass' };
 
-const rowsOf = (...reasons: readonly Reason[]) =>
-  decisionText({ answer: 'missing', reasons }, PLAIN)
+const rowsOf = (...reasons: readonly GateReason[]) =>
+  decisionText({ answer: 'missing', reasons }, NO_COLOURS)
     .split('\n')
     .filter((line) => line.includes(OUTDATED.why));
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { jobOfParts, joinShards, type RunRecord } from '../../../reports/run/index.ts';
+import { jobOfShards, joinShards, type RunRecord } from '../../../reports/run/index.ts';
 
 const part = (index: number, value: string): RunRecord => ({
   header: {
@@ -28,8 +28,8 @@ test('a part may be given twice only if it came to the same, because the later o
 test('the job that adds parts up answers for them if all are of its pipeline', () => {
   const job = (pipeline: string, name: string) => ({ pipeline, name });
   const now = job('7', 'merge');
-  expect(jobOfParts([job('7', 'one'), job('7', 'two')], now)).toEqual(now);
-  expect(jobOfParts([job('7', 'one'), job('6', 'two')], now)).toEqual(job('6', 'two'));
-  expect(jobOfParts([job('7', 'one'), null], now)).toBeNull();
-  expect(jobOfParts([job('7', 'one')], null)).toBeNull();
+  expect(jobOfShards([job('7', 'one'), job('7', 'two')], now)).toEqual(now);
+  expect(jobOfShards([job('7', 'one'), job('6', 'two')], now)).toEqual(job('6', 'two'));
+  expect(jobOfShards([job('7', 'one'), null], now)).toBeNull();
+  expect(jobOfShards([job('7', 'one')], null)).toBeNull();
 });

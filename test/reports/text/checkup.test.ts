@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckupStep } from '../../../properties/results/result.ts';
-import { PLAIN } from '../../../reports/paint.ts';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { checkupText, statusAfterCheckup } from '../../../reports/text/checkup.ts';
 
 const WORKS: CheckupStep = { step: 'initialize', ok: true, saw: 'Redis 7', fix: null };
@@ -15,5 +15,5 @@ test.each([
 ] as const)('after the steps %j a target is %s: %s', (steps, standing, words) => {
   const result = { target: 'redis:redis://localhost', role: 'log', steps, oddities: [] };
   expect(statusAfterCheckup(result)).toBe(standing);
-  expect(checkupText(result, PLAIN, 'finality test log').split('\n').at(-1)).toBe(words);
+  expect(checkupText(result, NO_COLOURS, 'finality test log').split('\n').at(-1)).toBe(words);
 });

@@ -1,9 +1,9 @@
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
-import { oneLine } from '../../../reports/characters.ts';
-import { countsAt } from '../../../reports/conformance-checks.ts';
-import { PLAIN } from '../../../reports/paint.ts';
+import { sanitizedLine } from '../../../reports/characters.ts';
+import { NO_COLOURS } from '../../../reports/colours.ts';
+import { caseCountsAtLevel } from '../../../reports/conformance-checks.ts';
 import { conformanceText } from '../../../reports/text/conformance.ts';
 import { EFFECTS, ROLES } from '../../../runs/roles.ts';
 import { anyConformance, anyText } from '../arbitraries.ts';
@@ -12,11 +12,11 @@ test.prop([anyConformance])(
   'counts the cases that do not apply as skipped, and names them under --verbose',
   (result) => {
     const inapplicable = result.cases.filter(({ verdict }) => verdict.verdict === 'not applicable');
-    const uncounted = result.cases.filter((each) => !countsAt(each, result));
-    const last = conformanceText(result, PLAIN).split('\n').at(-1) ?? '';
+    const uncounted = result.cases.filter((each) => !caseCountsAtLevel(each, result));
+    const last = conformanceText(result, NO_COLOURS).split('\n').at(-1) ?? '';
     expect(Number(/(\d+) skipped/.exec(last)?.[1] ?? 0)).toBe(inapplicable.length + uncounted.length);
-    const all = conformanceText(result, PLAIN, true).replace(/\s/g, '');
-    for (const { id } of inapplicable) expect(all).toContain(`${oneLine(id)}:`.replace(/\s/g, ''));
+    const all = conformanceText(result, NO_COLOURS, true).replace(/\s/g, '');
+    for (const { id } of inapplicable) expect(all).toContain(`${sanitizedLine(id)}:`.replace(/\s/g, ''));
   },
 );
 
@@ -33,7 +33,7 @@ test.prop([anyConformance, anyRole, fc.array(anyText, { maxLength: 30 })])(
     fc.pre(cases.length > 0);
     const lines = conformanceText(
       { ...result, role, cases, clauses: [], random: null, oddities: [], unseen },
-      PLAIN,
+      NO_COLOURS,
     ).split('\n');
     expect(lines.at(-1)).toMatch(/^held: /);
     expect(lines.length).toBeLessThanOrEqual(12);

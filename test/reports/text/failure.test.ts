@@ -1,16 +1,16 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import type { FailureSummary } from '../../../properties/results/result.ts';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { evidenceOfFailure } from '../../../reports/evidence.ts';
 import { explain } from '../../../reports/explanation/index.ts';
-import { PLAIN } from '../../../reports/paint.ts';
 import { explanationLines } from '../../../reports/text/failure.ts';
 import { anyFailure } from '../arbitraries.ts';
 import { FAILURE, SHORT_FAILURE } from '../sample.ts';
 
 const golden = (name: string) => `../../golden/reports/${name}.txt`;
 const linesOf = (failure: FailureSummary, isVerbose = false) =>
-  explanationLines(explain(evidenceOfFailure(failure)), PLAIN, isVerbose);
+  explanationLines(explain(evidenceOfFailure(failure)), NO_COLOURS, isVerbose);
 
 describe('a failure', () => {
   test('shows the samples', async () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ProvedProperty } from '../../../properties/results/proof-result.ts';
 import type { MainResult } from '../../../properties/results/result.ts';
-import { PLAIN } from '../../../reports/paint.ts';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { mainText } from '../../../reports/text/main.ts';
 import { exitCode } from '../../../runs/exit-code.ts';
 import { CLAIMS, draftWithBug, searchPlans } from '../../../runs/fast-check/claims.ts';
@@ -24,7 +24,7 @@ const withProof = (verdict: ProvedProperty['verdict']): MainResult => ({
 });
 
 test('a claim has the verdict of its proof, and the runs have their seed', () => {
-  const text = mainText(withProof('proved'), PLAIN);
+  const text = mainText(withProof('proved'), NO_COLOURS);
   expect(text).toMatch(/^ {2}proved +The delegation gate:/m);
   expect(text).not.toMatch(/proved +Closure/);
   expect(text).toContain(`simulated runs from seed ${CAMPAIGN.seed}`);
@@ -35,7 +35,7 @@ test.each([
   ['not proved', 2, 'NOT JUDGED'],
 ] as const)('a proof that ends as "%s" takes the place of the story, and exits with %i', (verdict, code, label) => {
   const result = withProof(verdict);
-  const text = mainText(result, PLAIN);
+  const text = mainText(result, NO_COLOURS);
   expect(exitCode({ kind: 'main', result })).toBe(code);
   expect(text).toMatch(new RegExp(`^${label} .*GATE-RELEASE`));
   expect(text).not.toContain('planted bugs were caught');
@@ -43,7 +43,7 @@ test.each([
 
 test("the draft's defect is shown as it was found, and the job fails if it was not", async () => {
   const defect = await runOf(LOST_ABORT);
-  expect(mainText({ ...withProof('proved'), defect }, PLAIN)).toMatch(
+  expect(mainText({ ...withProof('proved'), defect }, NO_COLOURS)).toMatch(
     /book writes ABORT: lost, the log holds ABORT\n.*book POSTS/,
   );
   const missed = await runOf({ ...LOST_ABORT, options: { ...LOST_ABORT.options, ...LOST_ABORT.repair } });
@@ -60,8 +60,8 @@ test('the job fails if fast-check breaks a reference, or does not break a plante
   });
   const results = [resultOf(kept, broken), resultOf(broken, broken), resultOf(kept, kept)];
   expect(results.map((result) => exitCode({ kind: 'main', result }))).toEqual([0, 1, 1]);
-  expect(mainText(resultOf(kept, broken), PLAIN)).toMatch(
+  expect(mainText(resultOf(kept, broken), NO_COLOURS)).toMatch(
     /passed, proved .*"fault":"cancel".*violates .*GATE-RELEASE/s,
   );
-  expect(mainText(resultOf(broken, broken), PLAIN)).toMatch(/^FAIL .*"fault":"cancel"/s);
+  expect(mainText(resultOf(broken, broken), NO_COLOURS)).toMatch(/^FAIL .*"fault":"cancel"/s);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PLAIN } from '../../../reports/paint.ts';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { missingText, type QueuedCampaign, queueJson, queueText } from '../../../reports/text/queued.ts';
 
 const DONE: QueuedCampaign = {
@@ -29,7 +29,7 @@ const STUCK: QueuedCampaign = {
 describe('a queue', () => {
   it('says of each campaign what is missing and why', () => {
     const workers = [{ host: 'one', process: 7, threads: 8, release: '0.1.0' }];
-    expect(queueText({ campaigns: [DONE, STUCK], workers }, PLAIN)).toMatchInlineSnapshot(`
+    expect(queueText({ campaigns: [DONE, STUCK], workers }, NO_COLOURS)).toMatchInlineSnapshot(`
       "campaign-0a1b2c3d4e: 10 of 10 blocks done, release 0.1.0
         next      finality campaign collect campaign-0a1b2c3d4e
       campaign-0a1b2c3d4e: 4 of 10 blocks done, release 0.1.0
@@ -42,7 +42,7 @@ describe('a queue', () => {
 
       workers   one, process 7, 8 threads, release 0.1.0"
     `);
-    expect(queueText({ campaigns: [], workers: [] }, PLAIN)).toMatchInlineSnapshot(`
+    expect(queueText({ campaigns: [], workers: [] }, NO_COLOURS)).toMatchInlineSnapshot(`
       "no campaign is in this database
 
       workers   none is at work"

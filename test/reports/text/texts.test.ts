@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplayResult } from '../../../properties/results/result.ts';
-import { type Paint, PLAIN } from '../../../reports/paint.ts';
+import { NO_COLOURS, type TextColours } from '../../../reports/colours.ts';
 import { campaignText } from '../../../reports/text/campaign.ts';
 import { lintText } from '../../../reports/text/lint.ts';
 import { mainText } from '../../../reports/text/main.ts';
@@ -20,23 +20,23 @@ const [FIRST] = TRACE.composites;
 
 describe('texts', () => {
   test.each([
-    ['main', mainText(MAIN, PLAIN)],
-    ['campaign', campaignText(CAMPAIGN, PLAIN)],
-    ['mutants', mutantLines(MUTANTS, PLAIN).join('\n')],
-    ['lint', lintText(REFUSED, PLAIN)],
-    ['trace', traceText(TRACE, PLAIN)],
-    ['trace-one', traceText({ ...TRACE, composites: FIRST === undefined ? [] : [FIRST] }, PLAIN)],
-    ['replay', replayText(REPLAY, PLAIN, false)],
-    ['replay-full', replayText(REPLAY, PLAIN, true)],
-    ['replay-fixed', replayText(FIXED, PLAIN, false)],
-    ['replay-diverged', replayText(DIVERGED, PLAIN, false)],
+    ['main', mainText(MAIN, NO_COLOURS)],
+    ['campaign', campaignText(CAMPAIGN, NO_COLOURS)],
+    ['mutants', mutantLines(MUTANTS, NO_COLOURS).join('\n')],
+    ['lint', lintText(REFUSED, NO_COLOURS)],
+    ['trace', traceText(TRACE, NO_COLOURS)],
+    ['trace-one', traceText({ ...TRACE, composites: FIRST === undefined ? [] : [FIRST] }, NO_COLOURS)],
+    ['replay', replayText(REPLAY, NO_COLOURS, false)],
+    ['replay-full', replayText(REPLAY, NO_COLOURS, true)],
+    ['replay-fixed', replayText(FIXED, NO_COLOURS, false)],
+    ['replay-diverged', replayText(DIVERGED, NO_COLOURS, false)],
   ])('show the sample of %s', async (name, text) => {
     await expect(`${text}\n`).toMatchFileSnapshot(golden(name));
   });
 
   test('say the same with colours', () => {
     const coloured = (code: number) => (text: string) => `⟨${code}⟩${text}⟨end⟩`;
-    const paint: Paint = {
+    const paint: TextColours = {
       bold: coloured(1),
       dim: coloured(2),
       red: coloured(31),
@@ -45,14 +45,14 @@ describe('texts', () => {
       cyan: coloured(36),
     };
     const plain = (text: string) => text.replaceAll(/⟨\d+⟩|⟨end⟩/g, '');
-    expect(plain(mainText(MAIN, paint))).toBe(mainText(MAIN, PLAIN));
-    expect(mainText(MAIN, paint)).not.toBe(mainText(MAIN, PLAIN));
-    expect(plain(traceText(TRACE, paint))).toBe(traceText(TRACE, PLAIN));
-    expect(plain(replayText(REPLAY, paint, true))).toBe(replayText(REPLAY, PLAIN, true));
+    expect(plain(mainText(MAIN, paint))).toBe(mainText(MAIN, NO_COLOURS));
+    expect(mainText(MAIN, paint)).not.toBe(mainText(MAIN, NO_COLOURS));
+    expect(plain(traceText(TRACE, paint))).toBe(traceText(TRACE, NO_COLOURS));
+    expect(plain(replayText(REPLAY, paint, true))).toBe(replayText(REPLAY, NO_COLOURS, true));
   });
 
   test('always print the seed', () => {
-    expect(campaignText({ ...CAMPAIGN, seed: 'a seed' }, PLAIN)).toContain('a seed');
-    expect(mainText({ ...MAIN, campaign: { ...CAMPAIGN, seed: 'a seed' } }, PLAIN)).toContain('a seed');
+    expect(campaignText({ ...CAMPAIGN, seed: 'a seed' }, NO_COLOURS)).toContain('a seed');
+    expect(mainText({ ...MAIN, campaign: { ...CAMPAIGN, seed: 'a seed' } }, NO_COLOURS)).toContain('a seed');
   });
 });

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DELEGATION_MUTATIONS } from '../../../model/delegation/mutations.ts';
 import { EXPECTED_VERDICTS } from '../../../model/registry/expected-verdicts.ts';
-import { detailsOf } from '../../../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../../../runs/fast-check/details.ts';
 import { EVERY_KIND_OF_TASK, taskExample } from '../../../runs/inputs/examples.ts';
 import { sizeOf } from '../../search.ts';
 
@@ -16,7 +16,7 @@ async function shrunkPlan(
   property: string,
 ): Promise<readonly object[] | undefined> {
   const holds = fc.property(plans, (plan) => run(plan).violation(property) === undefined);
-  return (await detailsOf(holds, { seed: 1, numRuns: 2_000 })).counterexample?.[0];
+  return (await checkWithoutThrowing(holds, { seed: 1, numRuns: 2_000 })).counterexample?.[0];
 }
 
 function summaryOf(mutants: readonly { id: string; plan: readonly object[] | undefined }[]) {

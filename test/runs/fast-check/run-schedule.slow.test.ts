@@ -3,7 +3,7 @@ import { hooksSchedules, runSchedule, sinkSchedules } from 'composite-finality/f
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { CreateHooks } from '../../../conformance/kit/hooks/instance.ts';
-import { detailsOf } from '../../../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../../../runs/fast-check/details.ts';
 import { VARIANTS as RIGHT_HOOKS } from '../../conformance/hooks/mutants.ts';
 import { VARIANTS as RIGHT_SINKS } from '../../conformance/sink/suite.ts';
 import { fullRows, fullTest } from '../../level.ts';
@@ -42,12 +42,12 @@ test.each([['cards', cards({ marksRelease: true })] as const, ...fullRows(Object
 
 test('a bug of hooks shrinks to one fault, and its seed and path repeat it', async () => {
   const property = ofHooks(cards({ marksRelease: false }));
-  const { counterexample, errorInstance, seed, counterexamplePath } = await detailsOf(property);
+  const { counterexample, errorInstance, seed, counterexamplePath } = await checkWithoutThrowing(property);
   expect(counterexample).toEqual([
     { scenario: { decisions: ['COMMIT'] }, steps: [{ at: 'key-1 reserve#1', fault: 'call-late' }] },
   ]);
   expect(String(errorInstance)).toContain('a late reserve leaves a hold (HOOK-RELEASE)');
-  expect(await detailsOf(property, { seed, path: String(counterexamplePath) })).toMatchObject({
+  expect(await checkWithoutThrowing(property, { seed, path: String(counterexamplePath) })).toMatchObject({
     counterexample,
     numRuns: 1,
   });
@@ -59,7 +59,7 @@ fullTest('the reference passes every schedule that is tried while a bug of a sin
     await runSchedule('sink', 'builtin:reference', schedule).catch((error) => blamed.push(error));
     await runSchedule('sink', 'builtin:reference+takesALostCasForCommit', schedule);
   });
-  const { errorInstance, numShrinks } = await detailsOf(property, { numRuns: 500 });
+  const { errorInstance, numShrinks } = await checkWithoutThrowing(property, { numRuns: 500 });
   expect(String(errorInstance)).toContain('POSTS');
   expect(numShrinks).toBeGreaterThan(0);
   expect(blamed).toEqual([]);
@@ -99,6 +99,6 @@ test('what could not be judged is no pass', async () => {
     runSchedule('hooks', right, { ...ONE_COMMIT, steps: [{ ...LOST, at: 'key-1 psot#1' }] }),
   ).rejects.toThrow('/steps/0/at');
   await expect(runSchedule('hooks', right, ONE_COMMIT, { runs: 5 } as never)).rejects.toThrow('no option "runs"');
-  const { errorInstance } = await detailsOf(ofSink('builtin:mail'), { endOnFailure: true });
+  const { errorInstance } = await checkWithoutThrowing(ofSink('builtin:mail'), { endOnFailure: true });
   expect(String(errorInstance)).toContain('it cannot prepare');
 });

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { leftOpen } from '../../../reports/policy/effort.ts';
+import { unconstrainedEffort } from '../../../reports/policy/effort.ts';
 import { changesOf } from '../../../reports/policy/test-changes.ts';
-import { formOfScripts } from '../../../runs/fingerprints/script-form.ts';
+import { normalFormOfScripts } from '../../../runs/fingerprints/script-form.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-scripts-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -16,7 +16,7 @@ function formWith(script: string, hooks = 'python3 hooks.py') {
     services: { wallet: { run: hooks } },
     ledger: { balance: { run: 'python3 books.py {account}' } },
   };
-  return formOfScripts(file, join(folder, 'wallet.effects.yaml'));
+  return normalFormOfScripts(file, join(folder, 'wallet.effects.yaml'));
 }
 
 test('an edit of the script that reads a balance changes the test, unless the hooks start from that script', () => {
@@ -27,5 +27,5 @@ test('an edit of the script that reads a balance changes the test, unless the ho
 test('a policy without the digest of that script accepts the run, and is told what it leaves open', () => {
   const form = formWith('read()');
   expect(changesOf({}, form)).toEqual([]);
-  expect(leftOpen({ tests: [{}] }, { tests: [form] })).toEqual(["edits of ledger.balance.run's script"]);
+  expect(unconstrainedEffort({ tests: [{}] }, { tests: [form] })).toEqual(["edits of ledger.balance.run's script"]);
 });

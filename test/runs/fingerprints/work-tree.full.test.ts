@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { assert, expect, test } from 'vitest';
 import { MAX_CHANGES } from '../../../reports/run/identity.ts';
-import { changesBetween, codeAt } from '../../../runs/fingerprints/work-tree.ts';
+import { changesBetween, repositoryStateAt } from '../../../runs/fingerprints/work-tree.ts';
 import { repository } from '../../repository.ts';
 
 function stateOf(root: string) {
-  const code = codeAt(root);
+  const code = repositoryStateAt(root);
   assert(code !== undefined);
   return code;
 }
@@ -51,7 +51,7 @@ test('ignored files, policies and baselines are no code, however they are saved'
   expect(changes()).toEqual(['pay.effects.yaml']);
   commit();
   expect(changes()).toEqual(['pay.effects.yaml']);
-  expect(codeAt(join(root, 'build')), 'git says nothing of a project in an ignored folder').toBeUndefined();
+  expect(repositoryStateAt(join(root, 'build')), 'git says nothing of a project in an ignored folder').toBeUndefined();
 });
 
 test('each edit inside a submodule is seen', () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { defineDraft, outputs, prove, simulate, verify } from '../../../index.ts';
 import { draftFrom } from '../../../runs/inputs/documents.ts';
-import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 
 const SMALL = { children: 1, allow: 'none', closure: false, runs: 0 } as const;
 
@@ -37,9 +37,9 @@ const withInstantMessage = (fields: object) =>
 test('an edit without effect is refused, whatever the file accepts', async () => {
   const draft = withIdleDeletion({ failOnWarnings: false, acceptWarnings: ['lost-edit', 'unchanged-machine'] });
   const refusal = { exitCode: 65, message: expect.stringContaining('READ.EMPTY') };
-  await expect(verify(STRICT_EXAMPLE, { draft, ...SMALL })).rejects.toMatchObject(refusal);
+  await expect(verify(STRICT_EXAMPLE_PATH, { draft, ...SMALL })).rejects.toMatchObject(refusal);
   await expect(prove({ draft })).rejects.toMatchObject(refusal);
-  await expect(simulate(STRICT_EXAMPLE, { draft })).rejects.toMatchObject(refusal);
+  await expect(simulate(STRICT_EXAMPLE_PATH, { draft })).rejects.toMatchObject(refusal);
 });
 
 test.each([
@@ -50,14 +50,14 @@ test.each([
   [{ acceptWarnings: ['instant-message:operator'] }, { acceptWarnings: ['dead-handler'] }, 0],
   [{ acceptWarnings: ['instant-message:head'] }, { acceptWarnings: ['dead-handler'] }, 2],
 ])('a warning, with the fields %j and the options %j, exits with %i', async (fields, options, code) => {
-  const { exitCode, result } = await verify(STRICT_EXAMPLE, {
+  const { exitCode, result } = await verify(STRICT_EXAMPLE_PATH, {
     draft: withInstantMessage(fields),
     ...SMALL,
     ...options,
   });
   expect(exitCode).toBe(code);
   expect(result.remarks).toContainEqual(expect.objectContaining({ id: 'instant-message:operator', kind: 'warning' }));
-  const simulated = await simulate(STRICT_EXAMPLE, {
+  const simulated = await simulate(STRICT_EXAMPLE_PATH, {
     draft: withInstantMessage(fields),
     runs: 1,
     workers: 1,
@@ -71,7 +71,7 @@ test('the fields are no part of the draft, and do not stick to a built-in one', 
   const fields = { failOnWarnings: true, acceptWarnings: ['lost-proof'] };
   expect(draftFrom('d.ts', withIdleDeletion(fields))).toEqual(draftFrom('d.ts', withIdleDeletion({})));
   expect(draftFrom('d.ts', { extends: 'reference', ...fields })).toEqual(draftFrom('reference'));
-  expect((await verify(STRICT_EXAMPLE, SMALL)).result.warningRules).toEqual({ fails: true, accepted: [] });
+  expect((await verify(STRICT_EXAMPLE_PATH, SMALL)).result.warningRules).toEqual({ fails: true, accepted: [] });
 });
 
 test.each([
@@ -79,11 +79,11 @@ test.each([
   [{ acceptWarnings: 'lost-edit' }, 'no list of ids'],
   [{ acceptWarnings: ['lost-edits'] }, 'does not exist'],
 ])('%j is refused', async (fields, reason) => {
-  await expect(verify(STRICT_EXAMPLE, { draft: withInstantMessage(fields), ...SMALL })).rejects.toThrow(reason);
+  await expect(verify(STRICT_EXAMPLE_PATH, { draft: withInstantMessage(fields), ...SMALL })).rejects.toThrow(reason);
 });
 
 test('a violation is a warning if a switch drops its claim, and a note if an option asks for it', async () => {
-  const unclaimed = await verify(STRICT_EXAMPLE, {
+  const unclaimed = await verify(STRICT_EXAMPLE_PATH, {
     ...SMALL,
     children: 2,
     draft: 'reference+decision_trust=relay+coordinator=rogue',
@@ -91,7 +91,7 @@ test('a violation is a warning if a switch drops its claim, and a note if an opt
   expect(unclaimed.result.remarks).toContainEqual(
     expect.objectContaining({ id: 'violated-unclaimed:NoSplit', rules: ['NoSplit'] }),
   );
-  const asked = await verify(STRICT_EXAMPLE, {
+  const asked = await verify(STRICT_EXAMPLE_PATH, {
     ...SMALL,
     closure: true,
     without: 'A6',

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { ownFrom } from '../../../runs/extras/own-models/own-system.ts';
+import { loadUserModel } from '../../../runs/extras/own-models/own-system.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-own-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -26,6 +26,6 @@ test('a file that takes its system from another one is run once, and not in a pr
     appendFileSync(${JSON.stringify(log)}, String(process.pid));
     export default lamps(2);`,
   );
-  expect(ownFrom(file)).toMatchObject({ definition: { roles: { lamp: { count: 2 } } } });
+  expect(loadUserModel(file)).toMatchObject({ definition: { roles: { lamp: { count: 2 } } } });
   expect(readFileSync(log, 'utf8')).toBe(String(process.pid));
 });

@@ -4,7 +4,7 @@ import election from '../../../examples/systems/election.ts';
 import inMemory from '../../../examples/systems/election-in-memory.ts';
 import { twoPhase } from '../../../examples/systems/two-phase.ts';
 import { replay, simulate, verify, withParameters } from '../../../index.ts';
-import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 
 const system = withParameters({ managers: 2, isHasty: false }, ({ managers, isHasty }) =>
   twoPhase(managers, isHasty ? 1 : managers),
@@ -40,7 +40,7 @@ test.each([
 test('--set is refused for what has no parameters', async () => {
   const set = { managers: 3 };
   await expect(verify(twoPhase(2), { set })).rejects.toThrow('declares no parameters');
-  await expect(verify(STRICT_EXAMPLE, { set })).rejects.toThrow('--set is for a system with parameters');
+  await expect(verify(STRICT_EXAMPLE_PATH, { set })).rejects.toThrow('--set is for a system with parameters');
   /** Building it again would undo the change. */
   await expect(verify({ ...system, network: {} }, { set })).rejects.toThrow('declares no parameters');
 });

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, syml
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { packaged } from '../../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../../runs/inputs/examples.ts';
 
 const project = mkdtempSync(join(tmpdir(), 'finality-xstate-'));
 const xstate = join(project, 'node_modules', 'xstate');
@@ -36,7 +36,7 @@ console.log(
 );`;
 
 beforeAll(() => {
-  const root = packaged('.');
+  const root = pathInPackage('.');
   const { dependencies } = manifestIn(root);
   writeFileSync(join(project, 'package.json'), '{}');
   execFileSync('npm', ['install', '--no-audit', '--no-fund', `xstate@${dependencies.xstate}`], { cwd: project });

@@ -1,10 +1,10 @@
 /** A document or a saved failure beside a draft of another kind. */
 import { expect, test } from 'vitest';
 import { replay, simulate, verify } from '../../../index.ts';
-import { packaged, STRICT_EXAMPLE, taskExample } from '../../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH, taskExample } from '../../../runs/inputs/examples.ts';
 
 const TASK = taskExample('purchase');
-const WORKFLOW = packaged('examples/workflows/order-payment-shipment.workflow.json');
+const WORKFLOW = pathInPackage('examples/workflows/order-payment-shipment.workflow.json');
 
 test.each([
   ['"saga-reference" is no draft of the delegation gate', TASK, 'saga-reference'],
@@ -27,7 +27,7 @@ test('the failure of a task is replayed only under a draft of the gate', async (
 });
 
 test('the failure of a composite is not replayed under a draft of the gate', async () => {
-  const failure = await failureOf(STRICT_EXAMPLE, 'published');
+  const failure = await failureOf(STRICT_EXAMPLE_PATH, 'published');
   await expect(replay(failure, { draft: 'gate-reference' })).rejects.toMatchObject({
     name: 'InputError',
     message: expect.stringContaining('gate-reference'),

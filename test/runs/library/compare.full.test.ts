@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { type CompareOptions, type Comparison, compare, verify } from '../../../index.ts';
 import { comparisonReport } from '../../../reports/comparison-report.ts';
-import { packaged, STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 
 const input = (name: string) => fileURLToPath(new URL(`../../drafts/author/${name}.ts`, import.meta.url));
 
@@ -31,7 +31,7 @@ test('a commit on two votes of three is broken, although the draft has a role', 
   expect(verdictsOf(outcome)).toMatchObject({ 'No split': 'broken' });
 });
 
-test.each([packaged('examples/drafts/ask-the-peers.ts'), input('last-agent-asked-last')])(
+test.each([pathInPackage('examples/drafts/ask-the-peers.ts'), input('last-agent-asked-last')])(
   '%s gets five proofs',
   async (draft) => {
     const { outcome } = await until('run', draft);
@@ -41,7 +41,7 @@ test.each([packaged('examples/drafts/ask-the-peers.ts'), input('last-agent-asked
 
 test('a role can count to the number of children', async () => {
   const options = { draft: input('votes-in-log'), children: 3, allow: 'refusal', runs: 0, closure: false };
-  const { result } = await verify(STRICT_EXAMPLE, options);
+  const { result } = await verify(STRICT_EXAMPLE_PATH, options);
   expect(result.properties).toContainEqual(expect.objectContaining({ property: 'NoSplit', verdict: 'held' }));
 });
 
@@ -73,7 +73,7 @@ test('a double post is a broken claim with its run', async () => {
 });
 
 test('an edited transition without an observation is a step of the run', async () => {
-  const on = packaged('examples/a2a/purchase.task.json');
+  const on = pathInPackage('examples/a2a/purchase.task.json');
   const { text } = await compare('gate-reference', input('gate-not-found'), { on });
   expect(text).toMatch(/^[> ] +\d+ +organization hears CANCEL, and sends NOT_FOUND/m);
 });

@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { defineDraft, outputs, prove, replay, simulate, verify } from '../../../index.ts';
-import { packaged, STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 import type { DraftInput } from '../../../runs/library/given.ts';
 import { KNOWN } from '../../known.ts';
 
-const TASK = packaged('examples/a2a/purchase.task.json');
-const SEATS = packaged('examples/workflows/seat-booking.workflow.json');
+const TASK = pathInPackage('examples/a2a/purchase.task.json');
+const SEATS = pathInPackage('examples/workflows/seat-booking.workflow.json');
 const ONE_CHILD = { children: 1, liveness: true, runs: 0 } as const;
 
 /** A child in HOLD starts a timer that `reference` lacks, and releases when it fires. */
@@ -29,32 +29,32 @@ test.each<[string, DraftInput, string, Find]>([
     'a search',
     GRACE,
     'reference',
-    (draft) => verify(STRICT_EXAMPLE, { draft, children: 2, allow: 'log-outage', runs: 0 }),
+    (draft) => verify(STRICT_EXAMPLE_PATH, { draft, children: 2, allow: 'log-outage', runs: 0 }),
   ],
   ['a failed proof', GRACE, 'reference', (draft) => prove({ draft, allow: 'log-outage', runs: 0 })],
   [
     'seeded runs with a timer that the repair removes',
     GRACE,
     'reference',
-    (draft) => simulate(STRICT_EXAMPLE, { draft, runs: 500, workers: 1 }),
+    (draft) => simulate(STRICT_EXAMPLE_PATH, { draft, runs: 500, workers: 1 }),
   ],
   [
     'a search with lost replies',
     'reference+M-20',
     'reference',
-    (draft) => verify(STRICT_EXAMPLE, { draft, children: 2, allow: 'reply-loss', runs: 0 }),
+    (draft) => verify(STRICT_EXAMPLE_PATH, { draft, children: 2, allow: 'reply-loss', runs: 0 }),
   ],
   [
     'the check of closure',
     'reference+M-27',
     'reference',
-    (draft) => verify(STRICT_EXAMPLE, { draft, ...ONE_CHILD, allow: 'log-outage,coordinator-crash' }),
+    (draft) => verify(STRICT_EXAMPLE_PATH, { draft, ...ONE_CHILD, allow: 'log-outage,coordinator-crash' }),
   ],
   [
     'the seeded runs of verify',
     'reference+ttl_on_reprepare=restart',
     'reference',
-    (draft) => verify(STRICT_EXAMPLE, { draft, children: 2, allow: 'coordinator-crash', runs: 3_000 }),
+    (draft) => verify(STRICT_EXAMPLE_PATH, { draft, children: 2, allow: 'coordinator-crash', runs: 3_000 }),
   ],
   ['a search of a delegated task', 'gate-reference+M-62', 'gate-reference', (draft) => verify(TASK, { draft })],
   [

@@ -15,7 +15,7 @@ import {
 } from '../../../reports/index.ts';
 import { placedChecksOf } from '../../../reports/policy/baseline.ts';
 import type { Policy } from '../../../reports/policy/policy.ts';
-import { packaged } from '../../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../../runs/inputs/examples.ts';
 import type { ConformanceOptions } from '../../../runs/library/conformance-plan.ts';
 import type { TaskNode } from '../../../runs/library/suite-name.ts';
 import { folder } from '../../bin/folder.ts';
@@ -137,7 +137,7 @@ describe('in a test runner', () => {
 
 if (IS_FULL)
   describe('the command, with an effects file', () => {
-    const hooks = `node ${packaged('test/conformance/hooks/programs/over-stdio.mjs')} ${join(path, 'cards.mjs')}`;
+    const hooks = `node ${pathInPackage('test/conformance/hooks/programs/over-stdio.mjs')} ${join(path, 'cards.mjs')}`;
     const file = {
       format: 'composite-finality/effects',
       version: 3,
@@ -146,7 +146,7 @@ if (IS_FULL)
     };
     const command = ['test', 'sink', 'hooks:cards.effects.json', '--case', 'short'];
     /** The gift cards of a release, with the async hooks and the names that `over-stdio.mjs` expects. */
-    const cards = `import { createHooks as createCards } from '${pathToFileURL(packaged(`${STORED}/documents/cards.mjs`))}';
+    const cards = `import { createHooks as createCards } from '${pathToFileURL(pathInPackage(`${STORED}/documents/cards.mjs`))}';
     export function createHooks() {
       const { lookUp, ...others } = createCards({ dataDir: process.env.FINALITY_DATA_DIR });
       const byKey = ([name, hook]) => [name, async ({ key }) => hook({ reservationId: key })];
@@ -196,7 +196,7 @@ describe('the CI gate', () => {
     return policySchema.parse({ ...stored, evidence });
   };
   /** The release has written this policy from the whole suite on the same hooks. */
-  const stored = JSON.parse(readFileSync(packaged(`${STORED}/policy-whole-hooks.json`), 'utf8'));
+  const stored = JSON.parse(readFileSync(pathInPackage(`${STORED}/policy-whole-hooks.json`), 'utf8'));
   const ofRelease = (): Policy => accepting(stored.evidence);
   const withoutDemands = (): Policy => accepting([{ name: 'hooks', kind: 'conformance' }]);
 

@@ -12,10 +12,10 @@ import { combinedEffort } from '../../../properties/results/effort.ts';
 import { decideGate, EMPTY_BASELINE, policyOf, type RunRecord } from '../../../reports/index.ts';
 import { sinkSchedules } from '../../../runs/fast-check/index.ts';
 import { orThrow } from '../../../runs/input-error.ts';
-import { packaged } from '../../../runs/inputs/examples.ts';
+import { pathInPackage } from '../../../runs/inputs/examples.ts';
 import { type ConformanceOptions, planConformance } from '../../../runs/library/conformance-plan.ts';
 import { effortOfOptions, type OptionTable } from '../../../runs/library/suite-options.ts';
-import { namingOf, type RoleName, roleFrom } from '../../../runs/library/target.ts';
+import { type RoleName, roleFrom, targetNamesOf } from '../../../runs/library/target.ts';
 import { folder } from '../../bin/folder.ts';
 import { byLevel } from '../../level.ts';
 import { memoryWallet } from './memory-wallet.mjs';
@@ -150,7 +150,7 @@ const IN_REAL_RUNS: readonly Weakening[] = [
   {
     option: 'workflow',
     role: 'saga',
-    strong: { workflow: packaged('test/released/a1b72475/stored/documents/order-payment-shipment.workflow.json') },
+    strong: { workflow: pathInPackage('test/released/a1b72475/stored/documents/order-payment-shipment.workflow.json') },
     weak: removed,
     reason: 'test',
   },
@@ -293,7 +293,7 @@ describe('the gate says no', () => {
     const passed = await recordOf('sink', {});
     const role = roleFrom(weakening.role);
     async function withPlanOf(options: ConformanceOptions): Promise<RunRecord> {
-      const { plan } = planConformance(role, namingOf(role, 'builtin:reference', options), null, options).header(
+      const { plan } = planConformance(role, targetNamesOf(role, 'builtin:reference', options), null, options).header(
         combinedEffort(effortOfOptions(role.name, options), role.name === 'hooks' ? effortOfModule(options) : {}),
       );
       return { ...passed, header: { ...passed.header, plan } };

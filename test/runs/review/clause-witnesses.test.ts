@@ -75,9 +75,9 @@ function noticedBy({ breach }: Witness): readonly string[] {
         .filter(({ what }) => what === breach.trace)
         .map(({ id }) => id);
     case 'receipt':
-      return VECTORS.filter((each) => each.case === breach.receipt && each.wrong(REFERENCE_BINDING) === undefined).map(
-        ({ check }) => check,
-      );
+      return VECTORS.filter(
+        (each) => each.case === breach.receipt && each.failureUnder(REFERENCE_BINDING) === undefined,
+      ).map(({ check }) => check);
   }
 }
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { foreignOutput } from '../../../runs/store/outputs.ts';
+import { whyOutputMayNotBeOverwritten } from '../../../runs/store/outputs.ts';
 import { example, folder } from '../../bin/folder.ts';
 
 const { path, finality, written, remove } = folder();
@@ -35,7 +35,7 @@ test.each([
   ['html', 'SQLite format 3\0', false],
   ['writePolicy', '{\n  "format": "composite-finality/policy"\n}', true],
 ])('%s over %j: %s', (option, text, isAllowed) => {
-  expect(foreignOutput({ [option]: written('there', text) }) === undefined).toBe(isAllowed);
+  expect(whyOutputMayNotBeOverwritten({ [option]: written('there', text) }) === undefined).toBe(isAllowed);
 });
 
 test.each([

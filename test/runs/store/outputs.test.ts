@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { foreignOutput } from '../../../runs/store/outputs.ts';
+import { whyOutputMayNotBeOverwritten } from '../../../runs/store/outputs.ts';
 
 test.each([
   ['{"format":"composite-finality/tables","version":1}', true],
@@ -14,5 +14,5 @@ test.each([
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const tables = join(folder, 'file');
   writeFileSync(tables, text);
-  expect(foreignOutput({ tables }) === undefined).toBe(mayReplace);
+  expect(whyOutputMayNotBeOverwritten({ tables }) === undefined).toBe(mayReplace);
 });

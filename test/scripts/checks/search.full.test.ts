@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { procFile } from '../../../conformance/io/launch/tree.ts';
+import { readProcFile } from '../../../conformance/io/launch/tree.ts';
 import { ROOT } from '../../../scripts/checks/lanes.ts';
 import { folder } from '../../bin/folder.ts';
 
@@ -78,7 +78,7 @@ test('a search that is stopped leaves no server, although that has left its grou
     });`);
   expect(run('search', '3000', '7', 'only').status).toBe(130);
   const server = readFileSync(join(path, 'server'), 'utf8');
-  await expect.poll(() => procFile(`${server}/cmdline`), { timeout: 60_000 }).toBe('');
+  await expect.poll(() => readProcFile(`${server}/cmdline`), { timeout: 60_000 }).toBe('');
 });
 
 test('an uncaught error is a failure, although its search is stopped before its end', () => {

@@ -4,7 +4,7 @@ import { parseDraft } from '../../../model/composite/draft.ts';
 import { CompositeJudge } from '../../../properties/judge.ts';
 import { monitorSettingsFor } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { childAt } from '../../../sims/composite/act.ts';
+import { childNameAtIndex } from '../../../sims/composite/act.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../sims/model-checker/search/search.ts';
@@ -80,7 +80,7 @@ describe('two composites under one id in a log that is keyed by the id alone (AM
   test.each(['EXTRA', 'BIND'])('the trace of %s names both, and is judged the same without tables', (id) => {
     const found = explored.violated.find((each) => each.id === id);
     if (found === undefined) throw new Error(`${id} holds`);
-    const { trace, lastIndex: at } = pathToViolation(space, found, true, (place) => childAt(act, place));
+    const { trace, lastIndex: at } = pathToViolation(space, found, true, (place) => childNameAtIndex(act, place));
     expect(new Set(trace.map(({ composite }) => composite))).toEqual(new Set(['C', 'C#2']));
     const cut = trace.slice(0, at + 1);
     const last = cut.at(-1)?.composite;

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { property } from '../../../properties/registry.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';
-import { checking } from '../../../sims/prover/checker/invariant.ts';
+import { checkingProof } from '../../../sims/prover/checker/invariant.ts';
 import type { Problem, ViewClaim } from '../../../sims/prover/problem.ts';
 import { Fixpoint } from '../../../sims/prover/search/fixpoint.ts';
 import { rankingsOf } from '../../../sims/prover/search/ranking.ts';
@@ -16,7 +16,7 @@ import { allowing, invariantOf, named } from './proofs.ts';
 
 const problems = (draft: string, faults: string) => problemsOf(named(draft), plainAct(1, 1), allowing(faults));
 const safety = invariantOf(problems('reference', 'refusal')[0] as Problem);
-const check = (views: readonly View[]) => () => runToCompletion(checking(safety.moves, views));
+const check = (views: readonly View[]) => () => runToCompletion(checkingProof(safety.moves, views));
 
 test('it runs no code of ours but its own and that of the views', () => {
   const folder = new URL('../../../sims/prover/checker/', import.meta.url);
@@ -54,22 +54,22 @@ test('it rejects closed views that do not imply the claim', () => {
   const claims: ViewClaim[] = [];
   const { moves, views } = invariantOf({ ...problem, claims });
   claims.push(...problem.claims.slice(0, 1));
-  expect(() => runToCompletion(checking(moves, views))).toThrow('a view breaks T1');
+  expect(() => runToCompletion(checkingProof(moves, views))).toThrow('a view breaks T1');
 });
 
 test('it rejects views from which a move violates a monitor', () => {
   const moves = new Moves({ ...(problems('reference+M-17', 'none')[1] as Problem), monitors: [property('I2')] });
   const fixpoint = new Fixpoint(moves);
-  expect(runToCompletion(fixpoint.growing(Infinity))).toMatchObject({ ids: ['I2'] });
-  expect(() => runToCompletion(checking(moves, fixpoint.views))).toThrow('a move violates a monitor');
+  expect(runToCompletion(fixpoint.growingUntilClosed(Infinity))).toMatchObject({ ids: ['I2'] });
+  expect(() => runToCompletion(checkingProof(moves, fixpoint.views))).toThrow('a move violates a monitor');
 });
 
 const closure = invariantOf(problems('reference', 'coordinator-crash,log-outage').at(-1) as Problem);
 const rankings = rankingsOf(closure.moves, closure.fixpoint, closure.moves.problem.goal as ViewClaim) as Rankings;
 
 test('it accepts the ranks of closure, and asks for them', () => {
-  expect(() => runToCompletion(checking(closure.moves, closure.views, rankings))).not.toThrow();
-  expect(() => runToCompletion(checking(closure.moves, closure.views))).toThrow('the goal has no ranks');
+  expect(() => runToCompletion(checkingProof(closure.moves, closure.views, rankings))).not.toThrow();
+  expect(() => runToCompletion(checkingProof(closure.moves, closure.views))).toThrow('the goal has no ranks');
 });
 
 const replaced =
@@ -86,5 +86,5 @@ test.each<[string, keyof Rankings, (ranking: Ranking) => Partial<Ranking>]>([
   ['a helpful action keeps the rank', 'unstarted', replaced(/^deadline/, 'resend fires at the coordinator')],
 ])('it notices that %s (%s)', (flaw, which, damage) => {
   const damaged = { ...rankings, [which]: { ...rankings[which], ...damage(rankings[which]) } };
-  expect(() => runToCompletion(checking(closure.moves, closure.views, damaged))).toThrow(flaw);
+  expect(() => runToCompletion(checkingProof(closure.moves, closure.views, damaged))).toThrow(flaw);
 });

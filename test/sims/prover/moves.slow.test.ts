@@ -6,14 +6,14 @@ import { taskExample } from '../../../runs/inputs/examples.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
 import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
-import { exploring } from '../../../sims/model-checker/search/search.ts';
+import { searchingStates } from '../../../sims/model-checker/search/search.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { eachUpTo } from '../../../sims/systems/composite/proved/faults.ts';
-import { everyKindOf, problemsOf } from '../../../sims/systems/composite/proved/problems.ts';
+import { withEveryBudgetSetTo } from '../../../sims/systems/composite/proved/faults.ts';
+import { actWithEveryKindOfChild, problemsOf } from '../../../sims/systems/composite/proved/problems.ts';
 import { delegationAssembly } from '../../../sims/systems/delegation/model-checked/assembly.ts';
 import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/model-checked/bounds.ts';
 import { provableGate } from '../../../sims/systems/delegation/provable.ts';
@@ -36,7 +36,7 @@ function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): n
     for (let child = 1; child < state.length; child++)
       pairs.add((state[0] as number) * 2 ** 24 + (state[child] as number));
   };
-  expect(runToCompletion(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, visit })).ended).toBe('complete');
+  expect(runToCompletion(searchingStates(rows, { ...PLAIN_SEARCH, symmetry: true, visit })).ended).toBe('complete');
   expect(pairs.size).toBeGreaterThan(50);
   const state = (role: 'head' | 'leg' | 'child' | 'log' | 'operator', number: number) =>
     ours[role]?.keys.indexOf(theirs[role]?.keys[number] as string) ?? 0;
@@ -123,7 +123,9 @@ test.each(ROWS.map((row) => [row[0], row[1], row[2].children.length, row] as con
   (name, faults, _, [, , act, access]) => {
     const draft = name.includes('/') ? draftOf(name) : named(name);
     const bounds = allowing(faults, access);
-    const problems = problemsOf(draft, everyKindOf(act), eachUpTo(bounds, 1)).filter(({ goal }) => goal === undefined);
+    const problems = problemsOf(draft, actWithEveryKindOfChild(act), withEveryBudgetSetTo(bounds, 1)).filter(
+      ({ goal }) => goal === undefined,
+    );
     /** Monitors have an invariant only if they hold. */
     for (const problem of name === 'reference' && faults === 'usual' && act.children.length === 2
       ? problems
@@ -151,6 +153,6 @@ test.each([
   ],
 ])('an abstraction that forgets %s is noticed', (_, mutant) => {
   const [draft, act, bounds] = [named('reference+M-30'), plainAct(2), allowing('none')];
-  const problem = problemsOf(draft, everyKindOf(act), bounds)[0] as Problem;
+  const problem = problemsOf(draft, actWithEveryKindOfChild(act), bounds)[0] as Problem;
   expect(uncovered(mutant(problem), compositeAssembly(draft, act, bounds, []))).toBeGreaterThan(0);
 });

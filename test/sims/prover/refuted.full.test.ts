@@ -2,20 +2,20 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Draft, parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
-import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINE_KINDS } from '../../../model/composite/machines.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { DELEGATION_MUTATIONS } from '../../../model/delegation/mutations.ts';
 import { omissionsOf } from '../../../model/machine/omissions.ts';
-import { UNCOUNTED } from '../../../properties/composite/uncounted.ts';
+import { GROUPS_OF_NON_COUNTING_PROPERTIES } from '../../../properties/composite/uncounted.ts';
 import { property } from '../../../properties/registry.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { delegationFrom } from '../../../runs/inputs/delegated-task.ts';
 import { taskExample } from '../../../runs/inputs/examples.ts';
 import { checkingClosure } from '../../../sims/model-checker/liveness/closure.ts';
 import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
-import { exploring } from '../../../sims/model-checker/search/search.ts';
+import { searchingStates } from '../../../sims/model-checker/search/search.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { Campaign } from '../../../sims/run/campaign/campaign.ts';
@@ -35,9 +35,11 @@ const provedOf = (draft: Draft, ids: readonly string[]) =>
 
 function refutedOf(draft: Draft): readonly string[] {
   const searched = (children: number) => searchableComposite(draft, plainAct(children), allowing('usual,refusal'));
-  const safety = ['T1', 'NoSplit', ...UNCOUNTED.flat()].map(property).filter((each) => isRequired(each, draft));
+  const safety = ['T1', 'NoSplit', ...GROUPS_OF_NON_COUNTING_PROPERTIES.flat()]
+    .map(property)
+    .filter((each) => isRequired(each, draft));
   const { violated } = runToCompletion(
-    exploring(new StateSpace(searched(2).assembly(safety), { deadMessages: true }), {
+    searchingStates(new StateSpace(searched(2).assembly(safety), { deadMessages: true }), {
       ...PLAIN_SEARCH,
       symmetry: true,
       mostStates: 5_000,
@@ -56,7 +58,7 @@ const OTHER_READINGS = SWITCH_NAMES.flatMap((name) =>
     .map((value) => `reference+${name}=${value}`)
     .filter((draft) => parseDraft(draft).ok),
 );
-const OMISSIONS = MACHINES.flatMap((kind) =>
+const OMISSIONS = MACHINE_KINDS.flatMap((kind) =>
   omissionsOf(MACHINE_BUILDERS[kind](REFERENCE.rules).machine).map(({ name }) => `reference+omit=${kind}.${name}`),
 );
 

@@ -1,6 +1,11 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { type ChoiceSequence, ReplayedChoices, SeededChoices, trimmed } from '../../../sims/run/choices.ts';
+import {
+  type ChoiceSequence,
+  canonicalChoiceSequence,
+  ReplayedChoices,
+  SeededChoices,
+} from '../../../sims/run/choices.ts';
 
 const SITES = ['a', 'b', 'c'] as const;
 /** Requests: at which site, out of how many. */
@@ -46,13 +51,15 @@ describe('a tape', () => {
 
   law.prop([tapes, requests])('trimmed gives the same choices, and trimming twice changes nothing', (tape, asked) => {
     const whole = new ReplayedChoices(tape, SITES);
-    const short = new ReplayedChoices(trimmed(tape), SITES);
+    const short = new ReplayedChoices(canonicalChoiceSequence(tape), SITES);
     for (const [site, n] of asked) expect(short.pick(site, n)).toBe(whole.pick(site, n));
-    expect(JSON.stringify(trimmed(trimmed(tape)))).toBe(JSON.stringify(trimmed(tape)));
+    expect(JSON.stringify(canonicalChoiceSequence(canonicalChoiceSequence(tape)))).toBe(
+      JSON.stringify(canonicalChoiceSequence(tape)),
+    );
   });
 
   test('has one form for one schedule: no trailing zeros, no empty sites, sites in code-unit order', () => {
-    expect(JSON.stringify(trimmed({ b: [0, 1, 0, 0], a: [2], c: [0] }))).toBe('{"a":[2],"b":[0,1]}');
+    expect(JSON.stringify(canonicalChoiceSequence({ b: [0, 1, 0, 0], a: [2], c: [0] }))).toBe('{"a":[2],"b":[0,1]}');
   });
 });
 

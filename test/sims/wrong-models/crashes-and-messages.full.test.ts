@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
-import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 import { KNOWN } from '../../known.ts';
 
@@ -55,7 +55,7 @@ test('prove refuses the draft with messages between children', async () => {
 
 test('verify refuses the draft whose edit of the leg has no effect', KNOWN, async () => {
   const draft = await definitionOf(WITH_IDLE_EDIT);
-  await expect(verify(STRICT_EXAMPLE, { draft })).rejects.toThrow('it behaves as before');
+  await expect(verify(STRICT_EXAMPLE_PATH, { draft })).rejects.toThrow('it behaves as before');
 });
 
 test.each(drafts.filter((name) => name !== WITH_IDLE_EDIT))(
@@ -67,7 +67,7 @@ test.each(drafts.filter((name) => name !== WITH_IDLE_EDIT))(
       allow: LABELS[name]?.allow ?? '',
       ...LABELS[name]?.verify,
     };
-    const { result } = await verify(STRICT_EXAMPLE, { draft: await definitionOf(name), ...bounds });
+    const { result } = await verify(STRICT_EXAMPLE_PATH, { draft: await definitionOf(name), ...bounds });
     expect(verdictIn(result, name)).toBe('violated');
   },
 );

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { branchesOf, defineDraft, outputs, prove, verify } from '../../../index.ts';
 import { draftFrom } from '../../../runs/inputs/documents.ts';
-import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 import { KNOWN } from '../../known.ts';
 import { withNotices } from '../../notices.ts';
@@ -58,7 +58,7 @@ test('a guard on a dropped field makes prove and verify inconclusive', async () 
     2,
     expect.stringMatching(/NOT JUDGED +every handler can be triggered/),
   ]);
-  const { exitCode, result } = await verify(STRICT_EXAMPLE, { draft, ...SMALL });
+  const { exitCode, result } = await verify(STRICT_EXAMPLE_PATH, { draft, ...SMALL });
   expect([exitCode, result.unchecked]).toEqual([2, proved.result.unchecked]);
 });
 
@@ -115,7 +115,7 @@ test('verify and prove name the fault that would reach a change', async () => {
     },
   });
   const hint = expect.stringContaining('log in ABORT on CRASH: add log-restart to --allow');
-  expect((await verify(STRICT_EXAMPLE, { draft, ...SMALL })).result.warnings).toContainEqual(hint);
+  expect((await verify(STRICT_EXAMPLE_PATH, { draft, ...SMALL })).result.warnings).toContainEqual(hint);
   expect((await prove({ draft, allow: 'none', logAccess: 'atomic', runs: 0 })).result.remarks).toMatchObject([
     { text: hint },
   ]);
@@ -134,7 +134,7 @@ test('a change of the log that only seeded runs reach is a step of the counterex
     },
   });
   const { value, notices } = await withNotices(() =>
-    verify(STRICT_EXAMPLE, { draft, ...SMALL, children: 2, runs: 1_000 }),
+    verify(STRICT_EXAMPLE_PATH, { draft, ...SMALL, children: 2, runs: 1_000 }),
   );
   expect([value.exitCode, value.text]).toEqual([
     1,
@@ -146,11 +146,11 @@ test('a change of the log that only seeded runs reach is a step of the counterex
 test('a wrong word in --allow is refused before the draft is read', async () => {
   const options = { draft: './absent.ts', allow: 'child-crahs' };
   await expect(prove(options)).rejects.toThrow('there is no "child-crahs"');
-  await expect(verify(STRICT_EXAMPLE, options)).rejects.toThrow('there is no "child-crahs"');
+  await expect(verify(STRICT_EXAMPLE_PATH, options)).rejects.toThrow('there is no "child-crahs"');
 });
 
 test('--max-states bounds the search for closure too', async () => {
-  const { result } = await verify(STRICT_EXAMPLE, { children: 2, maxStates: 50, runs: 0 });
+  const { result } = await verify(STRICT_EXAMPLE_PATH, { children: 2, maxStates: 50, runs: 0 });
   expect([result.closure, result.properties.find(({ property }) => property === 'T2')?.verdict]).toEqual([
     null,
     'not judged',

@@ -9,18 +9,18 @@ import { EXIT } from '../../../../runs/exit-code.ts';
 import { plannedCampaign, unitsOf } from '../../../../runs/extras/campaigns/campaigns.ts';
 import { type Database, type DatabaseChoice, withDatabase } from '../../../../runs/extras/campaigns/database.ts';
 import { requeueJobsOfDeadWorkers } from '../../../../runs/extras/campaigns/presence.ts';
-import { throughRestarts } from '../../../../runs/extras/campaigns/restarts.ts';
-import { codeAt } from '../../../../runs/fingerprints/work-tree.ts';
+import { retryWhileDatabaseRestarts } from '../../../../runs/extras/campaigns/restarts.ts';
+import { repositoryStateAt } from '../../../../runs/fingerprints/work-tree.ts';
 import { InputError } from '../../../../runs/input-error.ts';
 import { type WorkerOptions, workersFrom } from '../../../../runs/library/work.ts';
 import { currentJob } from '../../../../runs/store/job.ts';
 import { refuseOverwriting } from '../../../../runs/store/results.ts';
-import type { Reporting } from '../../../options/shared-options.ts';
-import { addUpCampaign } from '../../../output/conclude-campaign.ts';
-import { note, progressLine } from '../../../output/terminal.ts';
-import { progressOfOne } from './status.ts';
+import type { ReportingOptions } from '../../../options/shared-options.ts';
+import { reportCampaignFromBlocks } from '../../../output/conclude-campaign.ts';
+import { printToStderr, progressLine } from '../../../output/terminal.ts';
+import { progressOfNamedCampaign } from './status.ts';
 
-export interface CollectOptions extends DatabaseChoice, Reporting, WorkerOptions {
+export interface CollectOptions extends DatabaseChoice, ReportingOptions, WorkerOptions {
   readonly wait?: boolean;
   readonly draft?: string;
 }
@@ -32,14 +32,14 @@ export async function collect(name: string, options: CollectOptions): Promise<nu
   const workers = workersFrom(options);
   /** A *unit* is the stored result of one block. */
   const { header, units, system } = await withDatabase(options, 1, async (database) => {
-    await throughRestarts((reached) => allDone(database, name, options.wait === true, reached), pause);
+    await retryWhileDatabaseRestarts((reached) => allDone(database, name, options.wait === true, reached), pause);
     const planned = await plannedCampaign(database, name, options.draft);
     if (planned === undefined) throw new Error(`${name} is gone`);
     return { ...planned, units: await unitsOf(database, name, planned.plan) };
   });
-  return addUpCampaign(
+  return reportCampaignFromBlocks(
     name,
-    { ...header, job: currentJob(), code: codeAt() },
+    { ...header, job: currentJob(), code: repositoryStateAt() },
     units,
     { ...options, workers },
     () => system,
@@ -54,13 +54,13 @@ async function allDone(database: Database, name: string, wait: boolean, reached:
   const line = progressLine();
   try {
     for (;;) {
-      const campaign = await progressOfOne(database, name);
+      const campaign = await progressOfNamedCampaign(database, name);
       reached();
       const { blocks, done, doing, waiting } = campaign;
       if (done === blocks) return;
       if (!wait || done + doing + waiting < blocks) {
         line.done();
-        for (const each of missingText(campaign)) note(each);
+        for (const each of missingText(campaign)) printToStderr(each);
         const reason = wait ? 'nothing was judged' : 'nothing was judged; --wait waits for what is open';
         throw new InputError('', [{ pointer: '', reason, remedy: '' }], EXIT.inconclusive);
       }

@@ -7,13 +7,13 @@ import { EXIT } from '../../../../runs/exit-code.ts';
 import { enqueueCampaign } from '../../../../runs/extras/campaigns/campaigns.ts';
 import { type DatabaseChoice, withDatabase } from '../../../../runs/extras/campaigns/database.ts';
 import { install } from '../../../../runs/extras/campaigns/tables.ts';
-import { formOfCampaign } from '../../../../runs/fingerprints/campaign-form.ts';
+import { normalFormOfCampaign } from '../../../../runs/fingerprints/campaign-form.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { resolveInputs } from '../../../../runs/library/given.ts';
 import { type PlanOptions, planFrom } from '../../../../runs/library/simulate.ts';
-import { nameOf } from '../../../../runs/store/new-record.ts';
+import { recordNameOf } from '../../../../runs/store/new-record.ts';
 import { headerOf } from '../../../../runs/store/run-header.ts';
-import { note, print } from '../../../output/terminal.ts';
+import { print, printToStderr } from '../../../output/terminal.ts';
 
 export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
   readonly attempts: string;
@@ -25,19 +25,22 @@ export async function enqueue(file: string, options: EnqueueOptions): Promise<nu
   const attempts = integerFrom('--attempts', options.attempts, 1, 1_000);
   const asked = resolveInputs(file, options);
   const planned = planFrom(asked, options);
-  const header = { ...headerOf('campaign', asked.files, planned.plan), test: formOfCampaign(planned, options.faults) };
-  const name = nameOf(header);
+  const header = {
+    ...headerOf('campaign', asked.files, planned.plan),
+    test: normalFormOfCampaign(planned, options.faults),
+  };
+  const name = recordNameOf(header);
   const { added, retried } = await withDatabase(options, 3, async (database) => {
     await install(database);
     return enqueueCampaign(database, name, header, planned, { attempts, retry: options.retry === true });
   });
-  note(
+  printToStderr(
     added === 0
       ? `${name} is there already: nothing was added`
       : `${name}: ${added} ${added === 1 ? 'block is' : 'blocks are'} waiting`,
   );
   if (options.retry === true)
-    note(
+    printToStderr(
       retried === 1
         ? '1 block that was given up is tried again'
         : `${retried} blocks that were given up are tried again`,

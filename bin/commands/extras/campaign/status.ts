@@ -11,7 +11,7 @@ import {
 } from '../../../../runs/extras/campaigns/database.ts';
 import { requeueJobsOfDeadWorkers } from '../../../../runs/extras/campaigns/presence.ts';
 import { isInstalled } from '../../../../runs/extras/campaigns/tables.ts';
-import { note, paint, print } from '../../../output/terminal.ts';
+import { print, printToStderr, terminalColours } from '../../../output/terminal.ts';
 
 const workerRow = z.object({ host: z.string(), process: z.int(), threads: z.int(), release: z.string() });
 
@@ -20,16 +20,16 @@ export async function status(name: string | undefined, options: DatabaseChoice &
   const queue = await withDatabase(options, 1, async (database) => {
     if (!(await isInstalled(database))) return { campaigns: [], workers: [] };
     await requeueJobsOfDeadWorkers(database.pool);
-    const campaigns = name === undefined ? await progressOf(database) : [await progressOfOne(database, name)];
+    const campaigns = name === undefined ? await progressOf(database) : [await progressOfNamedCampaign(database, name)];
     const workers = 'select host, process, threads, release from finality.workers order by host, process';
     return { campaigns, workers: await database.rows(workerRow, workers) };
   });
-  print(options.json === true ? queueJson(queue) : queueText(queue, paint()));
+  print(options.json === true ? queueJson(queue) : queueText(queue, terminalColours()));
   const isDone = queue.campaigns.length > 0 && queue.campaigns.every(({ done, blocks }) => done === blocks);
   return isDone ? EXIT.held : EXIT.inconclusive;
 }
 
-export async function progressOfOne(database: Database, name: string): Promise<QueuedCampaign> {
+export async function progressOfNamedCampaign(database: Database, name: string): Promise<QueuedCampaign> {
   const [campaign] = (await isInstalled(database)) ? await progressOf(database, name) : [];
   if (campaign !== undefined) return campaign;
   const remedy = 'finality campaign status lists those that are there';
@@ -38,9 +38,9 @@ export async function progressOfOne(database: Database, name: string): Promise<Q
 
 export async function remove(name: string, options: DatabaseChoice): Promise<number> {
   await withDatabase(options, 1, async (database) => {
-    await progressOfOne(database, name);
+    await progressOfNamedCampaign(database, name);
     await removeCampaign(database, name);
   });
-  note(`${name} was removed`);
+  printToStderr(`${name} was removed`);
   return EXIT.held;
 }

@@ -1,6 +1,6 @@
 /**
  * Runs `finality campaign work`. It takes jobs from the queue (graphile-worker), runs each job's *block* of seeded runs in a thread, and stores the result.
- * `Presence` holds the database lock that shows other workers that this one is alive.
+ * `WorkerLivenessLock` holds the database lock that shows other workers that this one is alive.
  */
 import type { JobHelpers, Runner, WorkerEvents } from 'graphile-worker';
 import * as z from 'zod';
@@ -22,14 +22,14 @@ import {
   DatabaseProblem,
   withDatabase,
 } from '../../../../runs/extras/campaigns/database.ts';
-import { Presence } from '../../../../runs/extras/campaigns/presence.ts';
-import { throughRestarts } from '../../../../runs/extras/campaigns/restarts.ts';
-import { install, isInstalled, QUEUE, QUIET } from '../../../../runs/extras/campaigns/tables.ts';
+import { WorkerLivenessLock } from '../../../../runs/extras/campaigns/presence.ts';
+import { retryWhileDatabaseRestarts } from '../../../../runs/extras/campaigns/restarts.ts';
+import { DEBUG_ONLY_LOGGER, install, isInstalled, QUEUE_SCHEMA } from '../../../../runs/extras/campaigns/tables.ts';
 import { type WorkerOptions, workersFrom } from '../../../../runs/library/work.ts';
 import { VERSION } from '../../../../runs/version.ts';
 import type { JobRunner } from '../../../../runs/workers/jobs.ts';
 import { threadPool } from '../../../../runs/workers/worker-pool.ts';
-import { note, progressLine } from '../../../output/terminal.ts';
+import { printToStderr, progressLine } from '../../../output/terminal.ts';
 
 export interface WorkOptions extends DatabaseChoice, WorkerOptions {
   readonly stay?: boolean;
@@ -91,7 +91,7 @@ class Worker {
     };
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, onSignal);
     try {
-      await throughRestarts(
+      await retryWhileDatabaseRestarts(
         async (reached) => {
           if (this.signal === undefined) await this.workConnected(threads, stay, reached);
         },
@@ -104,7 +104,7 @@ class Worker {
       ? 'what is left needs the file that it was enqueued with: --draft FILE'
       : 'nothing is left to do';
     const rest = this.signal === undefined ? left : `${this.signal}: the rest is left to others`;
-    note(`${this.done} ${this.done === 1 ? 'block' : 'blocks'} done here; ${rest}`);
+    printToStderr(`${this.done} ${this.done === 1 ? 'block' : 'blocks'} done here; ${rest}`);
     if (this.signal === 'SIGINT') return EXIT.interrupted;
     return this.givenUp > 0 ? EXIT.inconclusive : EXIT.held;
   }
@@ -114,7 +114,7 @@ class Worker {
    * caller connects again after a lost connection.
    */
   private async workConnected(threads: number, stay: boolean, reached: () => void): Promise<void> {
-    const presence = await Presence.enter(this.database, threads);
+    const presence = await WorkerLivenessLock.enter(this.database, threads);
     try {
       reached();
       await presence.requeueJobsOfDeadWorkers();
@@ -144,12 +144,12 @@ class Worker {
     }
   }
 
-  private async begin(threads: number, presence: Presence): Promise<Runner> {
+  private async begin(threads: number, presence: WorkerLivenessLock): Promise<Runner> {
     try {
       const queue = await bundledLibrary('graphile-worker').run({
         pgPool: this.database.pool,
-        schema: QUEUE,
-        logger: QUIET,
+        schema: QUEUE_SCHEMA,
+        logger: DEBUG_ONLY_LOGGER,
         concurrency: threads,
         pollInterval: POLL_MS,
         noHandleSignals: true,
@@ -181,7 +181,7 @@ class Worker {
       if (isLast) this.givenUp++;
       const then = isLast ? 'given up' : 'it is tried again';
       const reason = error instanceof Error ? error.message : String(error);
-      note(`${job.key}: attempt ${job.attempts} of ${job.max_attempts} failed, ${then}: ${reason}`);
+      printToStderr(`${job.key}: attempt ${job.attempts} of ${job.max_attempts} failed, ${then}: ${reason}`);
     });
   }
 
@@ -227,16 +227,16 @@ class Worker {
 }
 
 /** Counts the blocks that are neither done nor given up. The names in `tasks` may have SQL wildcards. */
-async function openBlocks(presence: Presence, tasks: readonly string[]): Promise<number> {
-  const sql = `select count(*)::int as open from ${QUEUE}.jobs
+async function openBlocks(presence: WorkerLivenessLock, tasks: readonly string[]): Promise<number> {
+  const sql = `select count(*)::int as open from ${QUEUE_SCHEMA}.jobs
     where task_identifier like any($1::text[]) and (locked_at is not null or attempts < max_attempts)`;
   const [row] = await presence.rows(z.object({ open: z.int() }), sql, [tasks]);
   return row?.open ?? 0;
 }
 
 /** Refuses to work if all open jobs are of other releases, which may compute other results. */
-async function refuseOtherReleases(presence: Presence): Promise<void> {
-  const sql = `select distinct release from finality.campaigns join ${QUEUE}.jobs on split_part(key, ' ', 1) = name
+async function refuseOtherReleases(presence: WorkerLivenessLock): Promise<void> {
+  const sql = `select distinct release from finality.campaigns join ${QUEUE_SCHEMA}.jobs on split_part(key, ' ', 1) = name
     where attempts < max_attempts order by release`;
   const open = (await presence.rows(z.object({ release: z.string() }), sql, [])).map(({ release }) => release);
   if (open.length === 0 || open.includes(VERSION)) return;

@@ -11,25 +11,30 @@ import type { GenericScenario } from '../../../../extras/own-models/engine/scena
 import { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
 import { protocolExplorable } from '../../../../extras/own-models/protocol/explorable.ts';
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
-import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts';
+import { loadUserSystem } from '../../../../runs/extras/own-models/own-system.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
-import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
-import { refuseIdle } from '../../../../runs/library/given.ts';
+import { isUserModelFile } from '../../../../runs/inputs/drafts/draft-file.ts';
+import { refuseOptionsWithoutEffect } from '../../../../runs/library/given.ts';
 import type { SavedRunFailure } from '../../../../sims/run/failures/failure.ts';
 import { type Exploration, specialisedExploration } from '../../explore/exploration.ts';
-import { type OpenedFailure, originOf, originOfWalk, replaySavedRun } from '../../explore/failure-origin.ts';
-import { BUDGETS } from '../../explore/nearest-violation.ts';
-import type { Explorer } from '../../kind-adapter.ts';
+import {
+  introductionOfSavedPath,
+  introductionOfSimulatedRun,
+  type OpenedFailure,
+  replaySavedRun,
+} from '../../explore/failure-origin.ts';
+import { SEARCH_STEP_BUDGETS } from '../../explore/nearest-violation.ts';
+import type { ExploreAdapter } from '../../kind-adapter.ts';
 
 const OWN_OPTIONS = ['children', 'port', 'json'];
 
-export const OWN_EXPLORER: Explorer = {
+export const OWN_EXPLORER: ExploreAdapter = {
   exploration(file, options) {
-    if (!isOwnModel(file)) return undefined;
-    refuseIdle(options, "a system or protocol of one's own", (option) => !OWN_OPTIONS.includes(option));
-    const system = ownSystemFrom(file);
+    if (!isUserModelFile(file)) return undefined;
+    refuseOptionsWithoutEffect(options, "a system or protocol of one's own", (option) => !OWN_OPTIONS.includes(option));
+    const system = loadUserSystem(file);
     if (!(system instanceof ProtocolSystem)) {
-      refuseIdle(options, "a system of one's own", (option) => option === 'children');
+      refuseOptionsWithoutEffect(options, "a system of one's own", (option) => option === 'children');
       return genericExploration(new GenericExplorer(system));
     }
     const { children } = options;
@@ -37,17 +42,17 @@ export const OWN_EXPLORER: Explorer = {
       children === undefined ? system.sent.protocol.participants : integerFrom('--children', children, 1, 8);
     return specialisedExploration(protocolExplorable(system, count));
   },
-  openedWalk(system, saved) {
+  openSavedPath(system, saved) {
     if (!(system instanceof GenericSystem)) return undefined;
     const explorer = new GenericExplorer(system, saved.setting);
     const { walk, divergedAt } = retakeSavedSteps(explorer.space, saved.schedule);
     return {
       exploration: genericExploration(explorer),
       taken: explorer.numbersOf(walk),
-      origin: originOfWalk(saved, divergedAt),
+      origin: introductionOfSavedPath(saved, divergedAt),
     };
   },
-  openedRun: (system, failure) =>
+  openSavedRun: (system, failure) =>
     system instanceof GenericSystem
       ? openSimulatedRun(failure as SavedRunFailure<object, GenericScenario>, system)
       : undefined,
@@ -57,13 +62,13 @@ export function genericExploration(explorer: GenericExplorer): Exploration {
   const { properties, compiled } = explorer.system;
   const parties = compiled.tables.actors.flatMap(({ id, host }) => (host === undefined ? id : []));
   return {
-    at: (taken) => explorer.at(taken),
-    ahead: (taken, budget) => {
+    placeAfter: (taken) => explorer.at(taken),
+    findNearestViolation: (taken, budget) => {
       const ahead = explorer.ahead(taken, budget);
-      return ahead.kind === 'unknown' ? { ...ahead, canGoFurther: budget < BUDGETS.further } : ahead;
+      return ahead.kind === 'unknown' ? { ...ahead, canGoFurther: budget < SEARCH_STEP_BUDGETS.further } : ahead;
     },
-    saved: (taken) => explorer.saved(taken),
-    words: { meaningOf: (id) => properties.find((each) => each.id === id)?.rule, protocol: { parties } },
+    failureFileAfter: (taken) => explorer.saved(taken),
+    pageTexts: { meaningOf: (id) => properties.find((each) => each.id === id)?.rule, protocol: { parties } },
   };
 }
 
@@ -75,6 +80,6 @@ function openSimulatedRun(failure: SavedRunFailure<object, GenericScenario>, sys
   return {
     exploration: genericExploration(explorer),
     taken: explorer.numbersOf(walk),
-    origin: originOf(failure.id, isFixed, stray),
+    origin: introductionOfSimulatedRun(failure.id, isFixed, stray),
   };
 }

@@ -6,30 +6,34 @@
 
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
 import { systemPieces } from '../../../../extras/own-models/system/pieces.ts';
-import { OMIT } from '../../../../model/machine/omissions.ts';
+import { OMIT_PREFIX } from '../../../../model/machine/omissions.ts';
 import { SystemRefused } from '../../../../model/system/model.ts';
 import type { TestForm } from '../../../../properties/results/test-form.ts';
 import { mutationMatrixText } from '../../../../reports/index.ts';
 import { classified, type PlanOf } from '../../../../reports/policy/plan-members.ts';
-import { genericSystemOf, ownFrom, piecesFrom } from '../../../../runs/extras/own-models/own-system.ts';
 import {
-  judgingPieces,
+  genericSystemOf,
+  loadUserModel,
+  protocolWithOmissionsFrom,
+} from '../../../../runs/extras/own-models/own-system.ts';
+import {
+  judgingOmissions,
   type Mutants,
   protocolMutants,
   systemMutants,
 } from '../../../../runs/extras/own-models/protocol-pieces.ts';
-import { formOfSystem } from '../../../../runs/extras/own-models/system-form.ts';
+import { normalFormOfSystem } from '../../../../runs/extras/own-models/system-form.ts';
 import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
 import { orThrow, usageError } from '../../../../runs/input-error.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
-import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
-import { inSlices } from '../../../../runs/library/work.ts';
+import { isUserModelFile } from '../../../../runs/inputs/drafts/draft-file.ts';
+import { runGeneratorWithProgress } from '../../../../runs/library/work.ts';
 import { OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../../../runs/store/results.ts';
 import { headerOf } from '../../../../runs/store/run-header.ts';
-import { attended } from '../../../output/attended.ts';
-import { type CommandOutputOptions, conclude } from '../../../output/conclude.ts';
-import { note, paint } from '../../../output/terminal.ts';
+import { withProgressAndInterrupt } from '../../../output/attended.ts';
+import { type CommandOutputOptions, storeAndPrintReport } from '../../../output/conclude.ts';
+import { printToStderr, terminalColours } from '../../../output/terminal.ts';
 
 /**
  * Returns the exit code, or undefined if the file is no such model. `isPatient` is true if the user has given `--max-states`, and each mutant may then use
@@ -40,11 +44,11 @@ export async function mutateOwn(
   options: CommandOutputOptions & RunPlace & { readonly maxStates: string; readonly only?: string },
   isPatient: boolean,
 ): Promise<number | undefined> {
-  if (!isOwnModel(file)) return undefined;
+  if (!isUserModelFile(file)) return undefined;
   refuseOverwriting(file, options);
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const { whole, mutants: all, plan, test } = mutantsOf(file, mostStates, isPatient);
-  const only = options.only?.split(',').map((each) => each.trim().replace(OMIT, ''));
+  const only = options.only?.split(',').map((each) => each.trim().replace(OMIT_PREFIX, ''));
   const unknownPrefix = only?.find((each) => !all.some(({ piece }) => piece.startsWith(each)));
   if (unknownPrefix !== undefined)
     throw usageError(
@@ -54,16 +58,20 @@ export async function mutateOwn(
   const mutants = all.filter(({ piece }) => only?.some((each) => piece.startsWith(each)) ?? true);
   const asked = { draft: file, ...plan, mostStates, ...(only && { only }) };
   const run = new OpenRun({ ...headerOf('matrix', filesOfOptions({ draft: file }), asked), test }, options);
-  const { value } = await attended((control) =>
-    inSlices(judgingPieces({ whole, mutants }), (done) => `${done} of ${mutants.length} pieces`, control),
+  const { value } = await withProgressAndInterrupt((control) =>
+    runGeneratorWithProgress(
+      judgingOmissions({ whole, mutants }),
+      (done) => `${done} of ${mutants.length} pieces`,
+      control,
+    ),
   );
   const { result, violated } = value;
   if (violated.length > 0)
-    note(
+    printToStderr(
       `warning: ${file} violates ${violated.join(', ')} as it is, so that notices nothing: see finality verify ${file}`,
     );
   const report = { kind: 'matrix', result, interrupted: result.rows.length < mutants.length } as const;
-  return conclude(run, report, () => mutationMatrixText(result, paint()), options);
+  return storeAndPrintReport(run, report, () => mutationMatrixText(result, terminalColours()), options);
 }
 
 function mutantsOf(
@@ -72,27 +80,27 @@ function mutantsOf(
   isPatient: boolean,
 ): Mutants & { readonly plan: PlanOf<'matrix'>; readonly test: TestForm | undefined } {
   const settings = { symmetry: true, mostStates, mostBytes: Number.POSITIVE_INFINITY };
-  const own = ownFrom(file);
+  const own = loadUserModel(file);
   if (own instanceof ProtocolSystem) {
-    const { whole, incomplete } = piecesFrom(file);
+    const { whole, incomplete } = protocolWithOmissionsFrom(file);
     const plan = { participants: whole.sent.protocol.participants };
     return {
       plan: classified('matrix', plan),
-      test: formOfSystem(whole),
+      test: normalFormOfSystem(whole),
       ...protocolMutants(whole, incomplete, { ...settings, ...plan, deadMessages: true }),
     };
   }
   const whole = orThrow(file, genericSystemOf(own, own.more));
   if (own.more.length > 0) throw usageError(`${file}: mutate leaves out each piece itself; give it ${own.file}`);
   const without = (piece: string) => {
-    const made = genericSystemOf(own, [`${OMIT}${piece}`]);
+    const made = genericSystemOf(own, [`${OMIT_PREFIX}${piece}`]);
     if (made.ok) return made.value;
     throw new SystemRefused(made.problems[0]?.reason);
   };
   const pieces = [...systemPieces(own.definition, whole.compiled.model).keys()];
   return {
     plan: classified('matrix', { written: own.digest }),
-    test: formOfSystem(whole),
+    test: normalFormOfSystem(whole),
     ...systemMutants(whole, pieces, without, { ...settings, isPatient }),
   };
 }

@@ -7,16 +7,20 @@
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
 import { machineDefinition, machineDot, machineMermaid } from '../../../../model/system/drawing.ts';
 import { tableText } from '../../../../reports/index.ts';
-import { type BuiltModel, mutantOf, systemDefinitionIn } from '../../../../runs/extras/own-models/own-system.ts';
+import {
+  type BuiltModel,
+  buildModelWithOmissions,
+  systemDefinitionIn,
+} from '../../../../runs/extras/own-models/own-system.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
 import type { ShownModel } from '../../kind-adapter.ts';
 
-export function shownOwn(name: string): ShownModel | undefined {
+export function describeOwnSystem(name: string): ShownModel | undefined {
   const own = systemDefinitionIn(name);
   return (
     own && {
       machines: Object.keys(own.definition.roles),
-      shown: () => shownSystem(orThrow(name, mutantOf(own, own.more))),
+      shown: () => shownSystem(orThrow(name, buildModelWithOmissions(own, own.more))),
     }
   );
 }

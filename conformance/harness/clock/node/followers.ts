@@ -9,7 +9,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { within } from '../../../io/clock.ts';
 import { LineReader } from '../../../io/lines.ts';
-import type { Journal } from '../../fence/journal.ts';
+import type { FenceJournal } from '../../fence/journal.ts';
 import { commandWithoutNode } from '../../fence/node-starts.ts';
 import { serverEntry } from '../../fence/own-servers.ts';
 import type { ThreadTimer } from '../followers.ts';
@@ -57,7 +57,7 @@ export class NodeFollowers {
     advance: (ms: number): void => this.setLead(this.leadMs + Math.ceil(ms)),
     reset: (): void => this.setLead(0),
   };
-  private readonly journal: Journal;
+  private readonly journal: FenceJournal;
   private readonly whyNoLibrary: string;
   private readonly followers = new Set<Follower>();
   private readonly server = createServer({ noDelay: true }, (socket) => {
@@ -67,7 +67,7 @@ export class NodeFollowers {
   });
   private leadMs = 0;
 
-  constructor(journal: Journal, whyNoLibrary: string) {
+  constructor(journal: FenceJournal, whyNoLibrary: string) {
     this.journal = journal;
     this.whyNoLibrary = whyNoLibrary;
     writeFileSync(clockFileIn(journal), '');
@@ -83,7 +83,7 @@ export class NodeFollowers {
   }
 
   /** What the program uses that keeps the real time, although its Node processes follow the clock. */
-  get unmoved(): string | undefined {
+  get whatKeptRealTime(): string | undefined {
     const command = commandWithoutNode(this.journal);
     const what = command === undefined ? this.journal.all('real-time')[0] : `the process "${excerpt(command)}"`;
     return what && `the clock of ${what}, which kept the real time, since ${this.whyNoLibrary}`;

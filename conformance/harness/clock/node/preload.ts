@@ -6,19 +6,19 @@
 import { existsSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
-import { Guard, guardWholeProcess } from '../../fence/javascript/guard.ts';
+import { FenceGuard, guardWholeProcess } from '../../fence/javascript/guard.ts';
 import { fenceThisProcess } from '../../fence/javascript/index.ts';
-import { Journal } from '../../fence/journal.ts';
+import { FenceJournal } from '../../fence/journal.ts';
 import { clockFileIn } from './clock-file.ts';
 import { followClock } from './process-clock.ts';
 import { noteTimeInSql, watchRealTime } from './real-time.ts';
 
-function begin(journal: Journal): void {
+function begin(journal: FenceJournal): void {
   const movesClock = isMainThread && existsSync(clockFileIn(journal));
   const onCallOfAddon = movesClock ? noteTimeInSql : undefined;
   const whyNot = fenceThisProcess({ findScript: () => import.meta.filename, isWholeProcess: true, onCallOfAddon });
   if (whyNot !== undefined) journal.add('unfenced', whyNot);
-  const guard = new Guard(journal);
+  const guard = new FenceGuard(journal);
   if (movesClock) {
     followClock(clockFileIn(journal));
     watchRealTime(guard);
@@ -32,4 +32,4 @@ const folder = process.env.FINALITY_FENCE_OF_THREAD ?? process.env.FINALITY_FENC
 delete process.env.FINALITY_FENCE_OF_THREAD;
 /** Bun and Deno may follow NODE_OPTIONS too, but have other native modules. */
 const isNode = !('bun' in process.versions || 'deno' in process.versions);
-if (folder !== undefined && isNode && existsSync(folder)) begin(new Journal(folder));
+if (folder !== undefined && isNode && existsSync(folder)) begin(new FenceJournal(folder));

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { catchUp, hasNativeWork, preciseTime, within } from '../../../io/clock.ts';
-import { onClock } from '../../../io/clock-routing.ts';
+import { hasPendingNativeIo, letArrivedIoBeRead, preciseTime, within } from '../../../io/clock.ts';
+import { runOnClock } from '../../../io/clock-routing.ts';
 import { LineReader } from '../../../io/lines.ts';
 import { SkippingClock } from '../skipping-clock.ts';
 
@@ -27,15 +27,15 @@ export function followClock(file: string): void {
     leadMs = newLeadMs;
     const deadline = preciseTime() + JOBS_MS;
     await within(Promise.all([...clock.fireDue()].map(endOf)), JOBS_MS);
-    do await catchUp();
-    while (hasNativeWork() && preciseTime() < deadline);
+    do await letArrivedIoBeRead();
+    while (hasPendingNativeIo() && preciseTime() < deadline);
     socket.write(`${clock.nextTimerMs}\n`);
   };
 
   let moving = Promise.resolve();
   const lines = new LineReader({
     onLine(line) {
-      moving = onClock(undefined, () => moving.then(() => moveTo(Number(line))));
+      moving = runOnClock(undefined, () => moving.then(() => moveTo(Number(line))));
     },
   });
   const socket = connect({ port, host: '127.0.0.1', noDelay: true });

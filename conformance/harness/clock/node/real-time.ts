@@ -5,7 +5,7 @@
 import { subscribe } from 'node:diagnostics_channel';
 import vm from 'node:vm';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { type Guard, type InterceptedCall, wrap, wrapIfPossible } from '../../fence/javascript/guard.ts';
+import { type FenceGuard, type InterceptedCall, wrap, wrapIfPossible } from '../../fence/javascript/guard.ts';
 import { sqlite } from '../../fence/javascript/sqlite.ts';
 
 /** Matches SQL that reads the time, such as `CURRENT_TIMESTAMP`, `datetime('now')` and `unixepoch()`. */
@@ -20,7 +20,7 @@ export function noteTimeInSql({ guard, values }: InterceptedCall): void {
   }
 }
 
-export function watchRealTime(guard: Guard): void {
+export function watchRealTime(guard: FenceGuard): void {
   const note = (what: string): void => guard.run(({ journal }) => journal.add('real-time', what));
   using example = new sqlite.DatabaseSync(':memory:');
   for (const owner of [sqlite.DatabaseSync.prototype, Object.getPrototypeOf(example.createTagStore())])

@@ -3,8 +3,8 @@
  * runs these checks before it converts a file. `problem(isWrong, path, reason, remedy)` reports only if `isWrong` is true.
  */
 import type { InputProblem } from '../../../../model/input.ts';
-import { isObject, pointedAt } from '../../../io/values.ts';
-import type { Problem } from '../problem.ts';
+import { isObject, valueAtJsonPointer } from '../../../io/values.ts';
+import type { ReportProblemIf } from '../problem.ts';
 import { checkName } from '../reader/flow-checks.ts';
 import { hasPort } from '../spec.ts';
 import { type OlderFile, PROGRAM_FIELDS } from './older-schema.ts';
@@ -24,7 +24,7 @@ const REPLACED_FIELDS = {
 export const isOlder = ({ version }: Readonly<Record<string, unknown>>): boolean => ['1', '2'].includes(`${version}`);
 
 /** A file of version 3 may have a field of version 2, and an older one may describe its services as version 3 does. */
-export function checkVersion(file: Readonly<Record<string, unknown>>, problem: Problem): void {
+export function checkVersion(file: Readonly<Record<string, unknown>>, problem: ReportProblemIf): void {
   for (const [field, instead] of file.version === 3 ? Object.entries(REPLACED_FIELDS) : [])
     problem(field in file, [field], `Version 3 has no "${field}".`, `Write ${instead}.`);
   const services = isObject(file.services) ? Object.values(file.services) : [];
@@ -36,7 +36,7 @@ export function checkVersion(file: Readonly<Record<string, unknown>>, problem: P
   );
 }
 
-export function checkOlderFile(file: OlderFile, problem: Problem, isOfHooks: boolean): void {
+export function checkOlderFile(file: OlderFile, problem: ReportProblemIf, isOfHooks: boolean): void {
   const [kind, secondKind] = PROGRAM_FIELDS.filter((field) => file[field] !== undefined);
   const keepOne = 'Keep one of "run" (a program that calls), "serve" (a service) and "mcp" (an MCP server).';
   problem(kind === undefined && file.actions === undefined && !isOfHooks, [], 'The file names no program.', keepOne);
@@ -62,7 +62,7 @@ export function checkOlderFile(file: OlderFile, problem: Problem, isOfHooks: boo
   checkStores(file, problem);
 }
 
-function checkScript({ actions = {}, effects }: OlderFile, problem: Problem): void {
+function checkScript({ actions = {}, effects }: OlderFile, problem: ReportProblemIf): void {
   problem(Object.keys(actions).length > 0, ['actions'], 'Only a server has actions.', 'Write "serve" or "mcp".');
   for (const [name, effect] of Object.entries(effects))
     problem(
@@ -73,7 +73,7 @@ function checkScript({ actions = {}, effects }: OlderFile, problem: Problem): vo
     );
 }
 
-function checkStores(file: OlderFile, problem: Problem): void {
+function checkStores(file: OlderFile, problem: ReportProblemIf): void {
   const isRunning = (file.serve ?? file.mcp)?.url !== undefined;
   for (const store of (['database', 'redis'] as const).filter((each) => file[each] !== undefined)) {
     problem(isRunning, [store], `A server that is running already has its ${store}.`, 'Give "run".');
@@ -88,7 +88,7 @@ const FIELD_OF_SYSTEM = /^\/(?:given|actions|books|always)\/[^/]+\/(?:at|sum)$/;
 export function withWayToVersion3(problem: InputProblem, file: unknown): InputProblem {
   const { pointer, reason, remedy } = problem;
   // "no route" is from the message that the schema of a route gives.
-  const isUrlAsRoute = reason.includes('no route') && CALL_OF_URL.test(String(pointedAt(file, pointer)));
+  const isUrlAsRoute = reason.includes('no route') && CALL_OF_URL.test(String(valueAtJsonPointer(file, pointer)));
   if (!isUrlAsRoute && !FIELD_OF_SYSTEM.test(pointer)) return problem;
   const way =
     'For a second service or a "sum", write "version": 3, and name the service by "at": see docs/extras/effects/services.md.';

@@ -8,7 +8,7 @@
  *                                                           database: { kind: postgres, env: DB }
  */
 import { PROGRAM } from '../../events/events.ts';
-import { RESERVED } from '../reader/system-checks.ts';
+import { RESERVED_SERVICE_NAMES } from '../reader/system-checks.ts';
 import type { Source } from '../spec.ts';
 import type { EffectsFile } from '../system-schema.ts';
 import { type OlderFile, PROGRAM_FIELDS } from './older-schema.ts';
@@ -22,7 +22,7 @@ const MAX_WORKERS = 2;
 export function fromVersion2(older: OlderFile): { readonly file: EffectsFile; readonly origins: Source['origins'] } {
   const namesInUse = Object.keys({ ...ownServicesOf(older), ...storesOf(older) });
   const replicas = (older.workers ?? 1) > 1 ? [`${WORKER}-1`, `${WORKER}-2`] : [];
-  const newNames = freeNamesOfProviders(older, [...RESERVED, PROGRAM, ...namesInUse, ...replicas]);
+  const newNames = freeNamesOfProviders(older, [...RESERVED_SERVICE_NAMES, PROGRAM, ...namesInUse, ...replicas]);
   const renamed = withProvidersRenamed(older, newNames);
   const { run, serve, mcp, worker, workers, database, redis, services = {}, ...general } = renamed;
   const providers = Object.entries(services).map(([name, { run: sandbox, ...provider }]) => [

@@ -1,20 +1,20 @@
 /** Finds the mistakes that a schema cannot: parts of an effects file that do not fit together. `problem` reports if its condition is true. */
 import { nearestName } from '../../../../model/nearest-name.ts';
-import { pointedAt } from '../../../io/values.ts';
-import type { Problem } from '../problem.ts';
+import { valueAtJsonPointer } from '../../../io/values.ts';
+import type { ReportProblemIf } from '../problem.ts';
 import {
   type EffectSpec,
   flowPartsOf,
-  hasCheck,
+  hasSomethingToCheck,
+  isCommandOrSql,
   isCreating,
-  isLocal,
-  providersOf,
+  MCP_TOOL_METHOD,
+  providerEffectsBehind,
   type RouteSpec,
   routeOf,
   routeText,
   type Service,
   type Spec,
-  TOOL,
   type Verb,
 } from '../spec.ts';
 import { checkFlows } from './flow-checks.ts';
@@ -22,7 +22,7 @@ import { PROGRAM_KINDS } from './program-kinds.ts';
 import { checkProvider } from './provider-checks.ts';
 import { checkSystem } from './system-checks.ts';
 
-export function checkSpec(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+export function checkSpec(spec: Spec, problem: ReportProblemIf, isOfHooks: boolean): void {
   checkSystem(spec, spec.written, problem, isOfHooks);
   problem(
     spec.ledger !== undefined && !isOfHooks,
@@ -72,20 +72,21 @@ const hasProgram = ({ ownServices, server }: Spec): boolean => (ownServices[0].r
 
 const lacksProgram = (spec: Spec): boolean => !hasProgram(spec) && !hasOnlyCommands(spec);
 
-function checkSomethingIsTested(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+function checkSomethingIsTested(spec: Spec, problem: ReportProblemIf, isOfHooks: boolean): void {
   // An action is enough. With nothing to check, it is run once, to show which service calls which.
-  const lacksAction = !isOfHooks && !hasCheck(spec) && spec.actions.length === 0 && spec.client === undefined;
+  const lacksAction =
+    !isOfHooks && !hasSomethingToCheck(spec) && spec.actions.length === 0 && spec.client === undefined;
   const example = 'Add the request that begins a transaction, as in: actions: { buy: { call: "POST /orders" } }';
   problem(lacksAction, ['actions'], 'The file has no action.', example);
 }
 
-function checkClock(spec: Spec, problem: Problem): void {
+function checkClock(spec: Spec, problem: ReportProblemIf): void {
   const isDelayIdle = spec.clock === undefined && spec.limits.holdMs !== undefined;
   problem(isDelayIdle, ['limits', 'holdMs'], 'No time passes.', 'Add "clock", or remove it.');
 }
 
 /** Reports the fields that would do nothing for this kind of program, and runs the checks of that kind. */
-function checkFieldsOfProgram(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+function checkFieldsOfProgram(spec: Spec, problem: ReportProblemIf, isOfHooks: boolean): void {
   if (lacksProgram(spec)) return;
   const { idle: ignoredFields, check, description } = PROGRAM_KINDS[spec.kind];
   for (const [field, remedy] of Object.entries(ignoredFields)) {
@@ -100,9 +101,9 @@ function checkFieldsOfProgram(spec: Spec, problem: Problem, isOfHooks: boolean):
 const hasOnlyCommands = (spec: Spec): boolean =>
   spec.actions.length > 0 &&
   spec.services.every(({ webhook }) => webhook === undefined) &&
-  flowPartsOf(spec).every(({ at, routes }) => at !== undefined || routes.every(isLocal));
+  flowPartsOf(spec).every(({ at, routes }) => at !== undefined || routes.every(isCommandOrSql));
 
-function checkPayloads(spec: Spec, problem: Problem): void {
+function checkPayloads(spec: Spec, problem: ReportProblemIf): void {
   for (const { name, place, routes } of [...spec.effects, ...flowPartsOf(spec)])
     for (const { verb, tool, form, graphql, body } of routes) {
       const here = place ?? ['effects', name, verb];
@@ -111,7 +112,7 @@ function checkPayloads(spec: Spec, problem: Problem): void {
     }
 }
 
-function checkService(service: Service, spec: Spec, problem: Problem): void {
+function checkService(service: Service, spec: Spec, problem: ReportProblemIf): void {
   const { name, env, host, port, command, upstream } = service;
   const at = ['services', name];
   const isMentioned = JSON.stringify([spec.server, spec.ownServices, spec.setup, spec.env, spec.actions]).includes(
@@ -147,7 +148,7 @@ function checkService(service: Service, spec: Spec, problem: Problem): void {
   problem(upstream !== undefined && !URL.canParse(upstream), [...at, 'upstream'], 'This is no URL.', 'Correct it.');
   const { sandbox, expires } = service;
   // The defaults give a service with `sandbox` an upstream, so only the written file shows whether it has both.
-  const named = pointedAt(spec.written, `/services/${name}/upstream`);
+  const named = valueAtJsonPointer(spec.written, `/services/${name}/upstream`);
   problem(sandbox !== undefined && named !== undefined, at, 'It has a command and an "upstream".', 'Keep one of them.');
   problem(
     sandbox?.includes('{port}') === false,
@@ -167,7 +168,7 @@ function isAmbiguous(route: RouteSpec, { effects }: Service): boolean {
   return first !== undefined && first !== route;
 }
 
-function checkEffect(effect: EffectSpec, spec: Spec, problem: Problem): void {
+function checkEffect(effect: EffectSpec, spec: Spec, problem: ReportProblemIf): void {
   const { name, at, routes, through = [] } = effect;
   const here = ['effects', name];
   const isThere = (verb: Verb) => routeOf(effect, verb) !== undefined;
@@ -191,10 +192,15 @@ function checkEffect(effect: EffectSpec, spec: Spec, problem: Problem): void {
     // The message names the two usual ways. `run` and `sql` are the local ways, which only a list has.
     const ways = [route.call, route.tool, route.run, route.sql].filter((way) => way !== undefined);
     problem(ways.length !== 1, place, 'It needs exactly one of "call" and "tool".', 'Keep one; a list may have "run".');
-    problem(isLocal(route) && at !== undefined, place, 'The harness counts this effect.', 'Remove "run" or "sql".');
+    problem(
+      isCommandOrSql(route) && at !== undefined,
+      place,
+      'The harness counts this effect.',
+      'Remove "run" or "sql".',
+    );
     const isMcp = at === undefined ? spec.kind === 'mcp' && route.at === undefined : service?.mcp === true;
     problem(
-      ways.length === 1 && !isLocal(route) && isMcp !== (route.method === TOOL),
+      ways.length === 1 && !isCommandOrSql(route) && isMcp !== (route.method === MCP_TOOL_METHOD),
       place,
       isMcp ? 'An MCP server has tools, not routes.' : 'Only an MCP server has tools.',
       isMcp ? 'Write { "tool": "NAME" }.' : 'Write a route, such as "POST /seats".',
@@ -213,7 +219,7 @@ function checkEffect(effect: EffectSpec, spec: Spec, problem: Problem): void {
     );
   }
   if (at === undefined && spec.server === undefined) {
-    const isCountedByQuery = routes.length === 1 && routes.every(isLocal);
+    const isCountedByQuery = routes.length === 1 && routes.every(isCommandOrSql);
     problem(
       !isCountedByQuery,
       here,
@@ -240,7 +246,7 @@ function checkEffect(effect: EffectSpec, spec: Spec, problem: Problem): void {
       );
   }
   problem(
-    at === undefined && !isThere('list') && providersOf(effect, spec).length === 0,
+    at === undefined && !isThere('list') && providerEffectsBehind(effect, spec).length === 0,
     here,
     'Nothing lets the harness count this effect.',
     'Add "list", or name its provider under "services" and the effects there under "through".',

@@ -7,17 +7,17 @@ import { PRESETS, presetAt } from '../../mocks/presets/index.ts';
 import { MINUTE } from '../lengths.ts';
 import type { PresetName, WrittenEffect } from '../schema.ts';
 import {
-  type CoreFile,
   type EffectSpec,
   EVENTS_PATH,
+  type FileWithOnlyMocks,
   isCreating,
   LIMITS,
+  MCP_TOOL_METHOD,
   type RouteSpec,
   routeFrom,
   routeText,
   type Service,
   type Spec,
-  TOOL,
   VERBS,
   WEBHOOK_PATH,
 } from '../spec.ts';
@@ -50,7 +50,7 @@ function routesIn(written: WrittenEffect): readonly RouteSpec[] {
 const shapeOf = (route: string): string => route.replace(/\?.*/, '').replace(/:\w+|\{\w+\}/g, ':');
 
 /** The shapes of the routes that the file itself gives to a service. */
-function shapesWrittenAt({ effects, services = {} }: CoreFile, service: string): readonly string[] {
+function shapesWrittenAt({ effects, services = {} }: FileWithOnlyMocks, service: string): readonly string[] {
   const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each) : []));
   const { routes, replies } = services[service] ?? {};
   return [...ofEffects.map(routeText), ...Object.keys({ ...routes, ...replies })].map(shapeOf);
@@ -60,7 +60,7 @@ function shapesWrittenAt({ effects, services = {} }: CoreFile, service: string):
  * Completes an effect from its provider's preset. What the file writes always wins. For example, `pay: { at: stripe }` gets all routes
  * of Stripe's payments, and a file that writes one of those routes itself keeps the preset's values for the fields that it leaves out.
  */
-function effectFrom(name: string, written: WrittenEffect, file: CoreFile): EffectSpec {
+function effectFrom(name: string, written: WrittenEffect, file: FileWithOnlyMocks): EffectSpec {
   const writtenRoutes = routesIn(written);
   const { at } = written;
   const preset = at === undefined ? undefined : (file.services?.[at]?.preset ?? presetImpliedBy(writtenRoutes));
@@ -103,7 +103,7 @@ export function specOf(asWritten: EffectsFile, { isOfHooks = false } = {}): Spec
     const preset = written.preset ?? presetImpliedBy(routes);
     return {
       ...(preset === undefined ? {} : { preset, key: PRESETS[preset].key }),
-      mcp: routes.some(({ method }) => method === TOOL),
+      mcp: routes.some(({ method }) => method === MCP_TOOL_METHOD),
       ...(written.sandbox === undefined ? {} : { upstream: UPSTREAM_OF_SANDBOX }),
       ...written,
       ...(written.host === undefined ? {} : { host: written.host.toLowerCase() }),

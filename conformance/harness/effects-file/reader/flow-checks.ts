@@ -1,20 +1,20 @@
 /** Finds the mistakes in a file's steps (`given`), `actions`, `books` and invariants (`always`). `problem` reports if its condition is true. */
 import { nearestName } from '../../../../model/nearest-name.ts';
 import { actionsBefore } from '../flows.ts';
-import type { Problem } from '../problem.ts';
+import type { ReportProblemIf } from '../problem.ts';
 import {
   type Action,
-  BUILT_IN,
+  BUILT_IN_PLACEHOLDERS,
   databasesOf,
   type EffectSpec,
   flowPartsOf,
   keptNamesOf,
+  MCP_TOOL_METHOD,
   type RouteSpec,
   type Spec,
-  TOOL,
 } from '../spec.ts';
 
-export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+export function checkFlows(spec: Spec, problem: ReportProblemIf, isOfHooks: boolean): void {
   if (spec.client !== undefined) {
     checkClient(spec, problem);
     return;
@@ -26,7 +26,7 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
   if (spec.actions.length > 0) checkFileWithActions(spec, problem);
 }
 
-function checkSectionsAreUsed(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+function checkSectionsAreUsed(spec: Spec, problem: ReportProblemIf, isOfHooks: boolean): void {
   const { actions } = spec;
   for (const section of ['given', 'actions', 'books', 'always'] as const) {
     const isThere = spec[section].length > 0;
@@ -35,7 +35,7 @@ function checkSectionsAreUsed(spec: Spec, problem: Problem, isOfHooks: boolean):
   }
 }
 
-function checkInvariantsWithoutActions(spec: Spec, problem: Problem): void {
+function checkInvariantsWithoutActions(spec: Spec, problem: ReportProblemIf): void {
   for (const { name, unchangedAfter } of spec.always)
     problem(
       unchangedAfter !== undefined,
@@ -45,7 +45,7 @@ function checkInvariantsWithoutActions(spec: Spec, problem: Problem): void {
     );
 }
 
-function checkFileWithActions(spec: Spec, problem: Problem): void {
+function checkFileWithActions(spec: Spec, problem: ReportProblemIf): void {
   const { actions, effects, books } = spec;
   for (const { name, at } of effects)
     problem(
@@ -56,7 +56,7 @@ function checkFileWithActions(spec: Spec, problem: Problem): void {
     );
   for (const name of keptNamesOf(spec))
     problem(
-      BUILT_IN.includes(name),
+      BUILT_IN_PLACEHOLDERS.includes(name),
       ['actions'],
       `The harness fills in {${name}} itself.`,
       'Keep it under another name.',
@@ -79,7 +79,12 @@ function checkFileWithActions(spec: Spec, problem: Problem): void {
 }
 
 /** Checks the request or query of a step, an action, a book or an invariant. */
-function checkRoute({ name, place = [], at }: EffectSpec, route: RouteSpec, spec: Spec, problem: Problem): void {
+function checkRoute(
+  { name, place = [], at }: EffectSpec,
+  route: RouteSpec,
+  spec: Spec,
+  problem: ReportProblemIf,
+): void {
   const { effects, services } = spec;
   const ways = [route.call, route.tool, route.run, route.sql].filter((way) => way !== undefined);
   problem(ways.length !== 1, place, `${name} needs exactly one way to be carried out.`, 'Keep one, such as "call".');
@@ -88,7 +93,7 @@ function checkRoute({ name, place = [], at }: EffectSpec, route: RouteSpec, spec
   const isTool = spec.kind === 'mcp' && (at ?? route.at ?? firstService) === firstService;
   const isRequest = route.method !== '' && route.run === undefined;
   problem(
-    isRequest && isTool !== (route.method === TOOL),
+    isRequest && isTool !== (route.method === MCP_TOOL_METHOD),
     place,
     isTool ? 'An MCP server has tools, not routes.' : 'Only an MCP server has tools.',
     isTool ? 'Write "tool".' : 'Write "call".',
@@ -115,7 +120,7 @@ function checkRoute({ name, place = [], at }: EffectSpec, route: RouteSpec, spec
   checkName(problem, at, services, [...place, 'at']);
 }
 
-function checkAction(action: Action, spec: Spec, problem: Problem): void {
+function checkAction(action: Action, spec: Spec, problem: ReportProblemIf): void {
   const { actions, effects, books } = spec;
   const here = ['actions', action.name];
   for (const name of action.after) checkName(problem, name, actions, [...here, 'after']);
@@ -139,7 +144,7 @@ function checkAction(action: Action, spec: Spec, problem: Problem): void {
 
 /** Reports a name that is written, and is not among the known ones. */
 export function checkName(
-  problem: Problem,
+  problem: ReportProblemIf,
   written: string | undefined,
   known: readonly { readonly name: string }[],
   path: readonly PropertyKey[],
@@ -149,7 +154,7 @@ export function checkName(
   problem(written !== undefined && !names.includes(written), path, `The file has no "${written}".`, remedy);
 }
 
-function checkStores(spec: Spec, problem: Problem): void {
+function checkStores(spec: Spec, problem: ReportProblemIf): void {
   const lacksDatabase = databasesOf(spec).length === 0;
   const addDatabase = 'Add a service with "kind": "postgres" or "mysql".';
   for (const { name, place = ['effects', name], routes } of [...spec.effects, ...flowPartsOf(spec)])
@@ -157,7 +162,7 @@ function checkStores(spec: Spec, problem: Problem): void {
 }
 
 /** `client` is a script of the user. The harness watches that script, and writes its requests into the file, which is then read again. */
-function checkClient(spec: Spec, problem: Problem): void {
+function checkClient(spec: Spec, problem: ReportProblemIf): void {
   problem(
     spec.kind !== 'serve' || spec.server?.run === undefined,
     ['client'],
@@ -173,7 +178,7 @@ function checkClient(spec: Spec, problem: Problem): void {
   checkStores(spec, problem);
 }
 
-function checkSums({ written, actions }: Spec, problem: Problem): void {
+function checkSums({ written, actions }: Spec, problem: ReportProblemIf): void {
   for (const [name, invariant] of Object.entries(written.always ?? {}).filter(([, each]) => 'sum' in each)) {
     const [other] = Object.keys(invariant).filter((field) => field !== 'sum');
     problem(other !== undefined, ['always', name, other ?? ''], 'A sum has only terms.', 'Move it into a term.');

@@ -1,12 +1,16 @@
 /** Turns the file's steps (`given`), `actions`, `books` and invariants (`always`) into the form that a `Spec` has. */
 import type { WrittenAction } from '../flow-schema.ts';
-import { type Action, type CoreFile, routeFrom, type Spec } from '../spec.ts';
+import { type Action, type FileWithOnlyMocks, routeFrom, type Spec } from '../spec.ts';
 
 const STATE_AFTER = { holds: 'held', makes: 'stands', undoes: 'gone' } as const;
 const CLAIMING = ['holds', 'makes', 'undoes'] as const;
 
 /** By default, the action `charge` must make the effect `charge`. If a file has only one action, that action must make every effect. */
-function claimsOf(name: string, action: WrittenAction, { effects, books, actions = {} }: CoreFile): Action['claims'] {
+function claimsOf(
+  name: string,
+  action: WrittenAction,
+  { effects, books, actions = {} }: FileWithOnlyMocks,
+): Action['claims'] {
   const stated = CLAIMING.flatMap((word) =>
     [action[word] ?? []].flat().map((each) => [each, STATE_AFTER[word]] as const),
   );
@@ -15,7 +19,7 @@ function claimsOf(name: string, action: WrittenAction, { effects, books, actions
   return new Map(stated.length > 0 ? stated : implied.map((each) => [each, 'stands']));
 }
 
-export function flowsOf(file: CoreFile): Pick<Spec, 'given' | 'actions' | 'books' | 'always'> {
+export function flowsOf(file: FileWithOnlyMocks): Pick<Spec, 'given' | 'actions' | 'books' | 'always'> {
   const { given = [], actions = {}, books = {}, always = {}, effects, services = {} } = file;
   // A step's `at` names a provider, and is then kept on the step. It may also name a service of the user, and is then kept on the route.
   const isAtProvider = (at: string | undefined) => Object.hasOwn(services, at ?? '');

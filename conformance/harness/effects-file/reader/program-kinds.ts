@@ -2,8 +2,8 @@
  * Says for each kind of program (a script, an HTTP server, an MCP server) what an effects file must have beyond its schema. `checks.ts` looks up the file's
  * kind in `PROGRAM_KINDS`. `problem(isWrong, path, reason, remedy)` reports only if `isWrong` is true.
  */
-import type { Problem } from '../problem.ts';
-import type { Spec, SubjectKind } from '../spec.ts';
+import type { ReportProblemIf } from '../problem.ts';
+import type { ProgramKindName, Spec } from '../spec.ts';
 import { checkSigning } from './provider-checks.ts';
 
 interface ProgramKind {
@@ -13,7 +13,7 @@ interface ProgramKind {
   readonly description: string;
   /** The fields of the file that this kind of program ignores, each with the remedy that is printed if the file has it. */
   readonly idle: Readonly<Partial<Record<keyof Spec, string>>>;
-  check(spec: Spec, problem: Problem, isOfHooks: boolean): void;
+  check(spec: Spec, problem: ReportProblemIf, isOfHooks: boolean): void;
 }
 
 const SCRIPT: ProgramKind = {
@@ -50,13 +50,13 @@ const MCP_SERVER: ProgramKind = {
   check: checkServer,
 };
 
-export const PROGRAM_KINDS: Readonly<Record<SubjectKind, ProgramKind>> = {
+export const PROGRAM_KINDS: Readonly<Record<ProgramKindName, ProgramKind>> = {
   run: SCRIPT,
   serve: SERVICE,
   mcp: MCP_SERVER,
 };
 
-function checkServer(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+function checkServer(spec: Spec, problem: ReportProblemIf, isOfHooks: boolean): void {
   const { kind, server: { run, url } = {} } = spec;
   const hasActions = isOfHooks || spec.actions.length > 0 || spec.client !== undefined;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');

@@ -5,12 +5,12 @@
 
 import { PRESETS } from '../../mocks/presets/index.ts';
 import { eventTypesOf, signingOf } from '../../mocks/webhooks.ts';
-import { nearestOf } from '../lookups.ts';
-import type { Problem } from '../problem.ts';
+import { nearestNameSuffix } from '../lookups.ts';
+import type { ReportProblemIf } from '../problem.ts';
 import type { Signing } from '../provider-schema.ts';
 import { type EffectSpec, routeOf, type Service, type Spec } from '../spec.ts';
 
-export function checkProvider(service: Service, spec: Spec, problem: Problem): void {
+export function checkProvider(service: Service, spec: Spec, problem: ReportProblemIf): void {
   const { name, has = [], key, upstream, effects } = service;
   const at = ['services', name];
   for (const member of ['routes', 'replies'] as const)
@@ -47,7 +47,7 @@ export function checkProvider(service: Service, spec: Spec, problem: Problem): v
   checkWebhook(service, spec, problem);
 }
 
-function checkWebhook(service: Service, spec: Spec, problem: Problem): void {
+function checkWebhook(service: Service, spec: Spec, problem: ReportProblemIf): void {
   const { name, webhook, upstream, preset } = service;
   if (webhook === undefined) return;
   const here = ['services', name, 'webhook'];
@@ -64,7 +64,7 @@ function checkWebhook(service: Service, spec: Spec, problem: Problem): void {
     problem(
       !known.includes(type),
       [...here, 'events', index],
-      `The mock sends no "${type}"${nearestOf(type, known)}.`,
+      `The mock sends no "${type}"${nearestNameSuffix(type, known)}.`,
       `Write some of: ${known.join(', ')}.`,
     );
   checkSigning(signingOf(service), here, problem);
@@ -73,13 +73,13 @@ function checkWebhook(service: Service, spec: Spec, problem: Problem): void {
 export function checkSigning(
   { signature = 'hmac', ...rest }: Signing,
   here: readonly string[],
-  problem: Problem,
+  problem: ReportProblemIf,
 ): void {
   for (const member of signature === 'hmac' ? [] : (['header', 'prefix', 'encoding'] as const))
     problem(rest[member] !== undefined, [...here, member], `"${signature}" has a form of its own.`, 'Remove it.');
 }
 
-function checkMoney(effect: EffectSpec, problem: Problem): void {
+function checkMoney(effect: EffectSpec, problem: ReportProblemIf): void {
   const here = ['effects', effect.name];
   for (const member of ['currency', 'balance'] as const)
     problem(

@@ -11,19 +11,19 @@
  */
 
 import { PROGRAM } from '../../events/events.ts';
-import { type CoreFile, hasPort, type OwnService, type Spec } from '../spec.ts';
+import { type FileWithOnlyMocks, hasPort, type OwnService, type Spec } from '../spec.ts';
 import {
   type EffectsFile,
-  isInstalled,
-  isOwn,
-  looksOwn,
+  hasFieldsOfOwnService,
+  isOwnService,
+  isStoreOrBroker,
   type WrittenMock,
   type WrittenOwnService,
 } from '../system-schema.ts';
 
 export interface GroupedServices extends Pick<Spec, 'ownServices' | 'installed' | 'kind' | 'server' | 'run'> {
   /** The file with only the mocked providers under `services`. */
-  readonly core: CoreFile;
+  readonly core: FileWithOnlyMocks;
 }
 
 const OWN_DEFAULTS = { kind: 'server', env: {}, replicas: 1, hasFaults: true } as const;
@@ -42,7 +42,7 @@ export function groupServices(file: EffectsFile): GroupedServices {
   const mocks = entries.filter((entry): entry is [string, WrittenMock] => isMock(entry[1]));
   // A store's `setup` may need the other stores, so those without one start first.
   const installed = entries
-    .flatMap(([name, each]) => (isInstalled(each) ? [{ ...each, name, place: ['services', name] }] : []))
+    .flatMap(([name, each]) => (isStoreOrBroker(each) ? [{ ...each, name, place: ['services', name] }] : []))
     .toSorted((a, b) => Number(a.setup !== undefined) - Number(b.setup !== undefined));
 
   // The front is the first own service that takes requests. But if the file has no request to send, and the first one takes none, that is a script.
@@ -87,6 +87,6 @@ export function groupServices(file: EffectsFile): GroupedServices {
 
 /** A service that lacks `run` counts too if its other fields are those of an own service. The checks then ask for its command. */
 const isMeantAsOwn = (written: object): written is WrittenOwnService =>
-  !isInstalled(written) && (isOwn(written) || looksOwn(written));
+  !isStoreOrBroker(written) && (isOwnService(written) || hasFieldsOfOwnService(written));
 
-const isMock = (written: object): boolean => !isInstalled(written) && !isMeantAsOwn(written);
+const isMock = (written: object): boolean => !isStoreOrBroker(written) && !isMeantAsOwn(written);

@@ -4,7 +4,7 @@
  */
 import { nearestName } from '../../../../model/nearest-name.ts';
 import { CLIENT, CLOCK } from '../../events/events.ts';
-import type { Problem } from '../problem.ts';
+import type { ReportProblemIf } from '../problem.ts';
 import {
   databasesOf,
   type EffectSpec,
@@ -16,17 +16,17 @@ import {
   type RouteSpec,
   type Spec,
 } from '../spec.ts';
-import { type EffectsFile, isOwn, type WrittenOwnService } from '../system-schema.ts';
+import { type EffectsFile, isOwnService, type WrittenOwnService } from '../system-schema.ts';
 
 /** No service may have these names, since traces, placeholders and host names use them. */
-export const RESERVED = [CLIENT, CLOCK, 'env', 'localhost'];
+export const RESERVED_SERVICE_NAMES = [CLIENT, CLOCK, 'env', 'localhost'];
 
-export function checkSystem(spec: Spec, file: EffectsFile, problem: Problem, isOfHooks: boolean): void {
+export function checkSystem(spec: Spec, file: EffectsFile, problem: ReportProblemIf, isOfHooks: boolean): void {
   const names = Object.keys(file.services);
   const ofReplicas = spec.ownServices.flatMap((each) => instanceNamesOf(each).filter((name) => name !== each.name));
   for (const [index, name] of names.entries()) {
     /** Host names ignore case. */
-    const isTaken = [...RESERVED, ...ofReplicas, ...names.slice(0, index)].some(
+    const isTaken = [...RESERVED_SERVICE_NAMES, ...ofReplicas, ...names.slice(0, index)].some(
       (other) => other.toLowerCase() === name.toLowerCase(),
     );
     problem(
@@ -68,10 +68,16 @@ export function checkSystem(spec: Spec, file: EffectsFile, problem: Problem, isO
     );
 }
 
-function checkOwnService(name: string, service: object, spec: Spec, problem: Problem, isOfHooks: boolean): void {
+function checkOwnService(
+  name: string,
+  service: object,
+  spec: Spec,
+  problem: ReportProblemIf,
+  isOfHooks: boolean,
+): void {
   const here = ['services', name];
-  problem(!isOwn(service), here, 'Nothing says how this service is started.', 'Add "run" with its command.');
-  const written: WrittenOwnService = isOwn(service) ? service : {};
+  problem(!isOwnService(service), here, 'Nothing says how this service is started.', 'Add "run" with its command.');
+  const written: WrittenOwnService = isOwnService(service) ? service : {};
   const { url, run, replicas = 1, faults } = written;
   const { kind } = spec.ownServices.find((each) => each.name === name) ?? {};
   const isFront = name === spec.ownServices[0].name;
@@ -100,7 +106,7 @@ function checkOwnService(name: string, service: object, spec: Spec, problem: Pro
 }
 
 /** On one host, no name leads to a service, and a fixed port can have only one owner. */
-function checkOneHost(spec: Spec, problem: Problem): void {
+function checkOneHost(spec: Spec, problem: ReportProblemIf): void {
   const servers = spec.ownServices.filter(({ kind }) => kind === 'server');
   for (const { name, port, ports, aliases, replicas } of spec.ownServices) {
     const isPortShared = port !== undefined && (replicas > 1 || servers.length > 1);
@@ -118,7 +124,7 @@ function checkOneHost(spec: Spec, problem: Problem): void {
     );
 }
 
-function checkInstalled(service: InstalledService, problem: Problem, isOfHooks: boolean): void {
+function checkInstalled(service: InstalledService, problem: ReportProblemIf, isOfHooks: boolean): void {
   const refuseUnless = (field: keyof InstalledService, isFitting: boolean, owner: string) =>
     problem(
       service[field] !== undefined && !isFitting,
@@ -138,7 +144,7 @@ function checkAddressee(
   route: RouteSpec,
   { name, place = ['effects', name] }: EffectSpec,
   spec: Spec,
-  problem: Problem,
+  problem: ReportProblemIf,
 ): void {
   const { at, sql, run } = route;
   const servers = spec.ownServices.filter(({ kind }) => kind === 'server');

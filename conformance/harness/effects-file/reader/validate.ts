@@ -1,8 +1,8 @@
 /** Validates an effects file by a zod schema, and turns each of zod's issues into a problem for the user, with a JSON pointer, a reason and a remedy. */
 import type * as z from 'zod';
 import { type InputProblem, type Parsed, parsed } from '../../../../model/input.ts';
-import { problemsOf } from '../../../../model/json/schema-problems.ts';
-import { pointedAt } from '../../../io/values.ts';
+import { problemsOfZodIssues } from '../../../../model/json/schema-problems.ts';
+import { valueAtJsonPointer } from '../../../io/values.ts';
 import { nearestNameHint } from './checks.ts';
 
 export function validated<File>(value: unknown, schema: z.ZodType<File>): Parsed<File> {
@@ -31,8 +31,8 @@ function innermostIssues(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
 /** An unknown word of a list, such as a fault, comes with the nearest one of that list. */
 function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown, schema: z.ZodType): readonly InputProblem[] {
   const known = issue.code === 'invalid_value' ? issue.values.filter((value) => typeof value === 'string') : [];
-  return problemsOf([issue], file, schema).map((problem) => ({
+  return problemsOfZodIssues([issue], file, schema).map((problem) => ({
     ...problem,
-    remedy: `${nearestNameHint(String(pointedAt(file, problem.pointer)), known)}${problem.remedy}`,
+    remedy: `${nearestNameHint(String(valueAtJsonPointer(file, problem.pointer)), known)}${problem.remedy}`,
   }));
 }

@@ -6,10 +6,10 @@ import { fstatSync } from 'node:fs';
 import { addressText } from '../../../io/address.ts';
 import { fieldsOf } from '../../../io/fields.ts';
 import { ownConnections } from '../../../io/launch/sockets.ts';
-import { attempt } from '../../../io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { processReport } from '../../../io/real-process.ts';
-import { listenerAt } from '../own-servers.ts';
-import { type Guard, openDescriptors } from './guard.ts';
+import { ownerOfAddress } from '../own-servers.ts';
+import { type FenceGuard, openDescriptors } from './guard.ts';
 
 const STDERR = 2;
 const UNKNOWN_SERVER = 'a server that the test cannot name';
@@ -21,7 +21,7 @@ interface OpenSocket {
 
 function openSockets(): readonly OpenSocket[] {
   return openDescriptors().flatMap((descriptor) => {
-    const file = descriptor > STDERR ? attempt(() => fstatSync(descriptor)) : undefined;
+    const file = descriptor > STDERR ? undefinedIfThrows(() => fstatSync(descriptor)) : undefined;
     return file?.isSocket() ? { descriptor, inode: file.ino } : [];
   });
 }
@@ -34,7 +34,7 @@ function descriptorsOfNode(): readonly unknown[] {
 }
 
 /** Names a server outside the test to which an addon is connected, or may be. */
-export function serverOfAddon({ journal, harmlessSockets }: Guard): string | undefined {
+export function serverOfAddon({ journal, harmlessSockets }: FenceGuard): string | undefined {
   const sockets = openSockets();
   const unseen = sockets.filter(({ inode }) => !harmlessSockets.has(inode));
   if (unseen.length === 0) return undefined;
@@ -44,7 +44,8 @@ export function serverOfAddon({ journal, harmlessSockets }: Guard): string | und
   let ofNode: readonly unknown[] | undefined;
   for (const { descriptor, inode } of unseen) {
     const peer = connections === undefined ? 'unknown' : connections.get(inode);
-    const staysInTest = typeof peer === 'object' ? listenerAt(journal, peer) !== 'outside' : peer && isOfPair(inode);
+    const staysInTest =
+      typeof peer === 'object' ? ownerOfAddress(journal, peer) !== 'outside' : peer && isOfPair(inode);
     if (!staysInTest) ofNode ??= descriptorsOfNode();
     if (staysInTest || ofNode?.includes(descriptor)) {
       /** macOS gives no inode to a socket of TCP. */

@@ -6,12 +6,12 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fieldsOf } from '../../../io/fields.ts';
-import { attempt } from '../../../io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { processReport, realProcess } from '../../../io/real-process.ts';
 import { setImmediate } from '../../../io/timers.ts';
-import { isFileAt, isOwn, outsideFileAt, resolved } from '../own-files.ts';
+import { belongsToTest, isFileAt, outsideFileAt, realPathOf } from '../own-files.ts';
 import { serverOfAddon } from './addon-sockets.ts';
-import { fenceError, type Guard, type InterceptedCall, openDescriptors, wrap, wrapIfPossible } from './guard.ts';
+import { type FenceGuard, fenceError, type InterceptedCall, openDescriptors, wrap, wrapIfPossible } from './guard.ts';
 
 const STDERR = 2;
 
@@ -31,12 +31,12 @@ interface OpenFile {
  * Returns the files outside the test that this process has open for writing. The test is a write of no bytes, which changes nothing, and fails on a descriptor
  * that is not writable.
  */
-export function writableFilesOutside({ journal }: Guard): readonly OpenFile[] {
+export function writableFilesOutside({ journal }: FenceGuard): readonly OpenFile[] {
   return openDescriptors().flatMap((descriptor): OpenFile | [] => {
-    const file = descriptor > STDERR ? attempt(() => fstatSync(descriptor)) : undefined;
-    if (!file?.isFile() || attempt(() => writeSync(descriptor, '')) === undefined) return [];
+    const file = descriptor > STDERR ? undefinedIfThrows(() => fstatSync(descriptor)) : undefined;
+    if (!file?.isFile() || undefinedIfThrows(() => writeSync(descriptor, '')) === undefined) return [];
     const name = outsideFileAt(journal, descriptor, file);
-    const isReadable = attempt(() => readSync(descriptor, Buffer.alloc(1), 0, 1, 0)) !== undefined;
+    const isReadable = undefinedIfThrows(() => readSync(descriptor, Buffer.alloc(1), 0, 1, 0)) !== undefined;
     return name === undefined ? [] : { name, file, isReadable };
   });
 }
@@ -45,7 +45,7 @@ export function writableFilesOutside({ journal }: Guard): readonly OpenFile[] {
  * Names an addon's file outside the test. Nobody has seen who opened a file before the guard began. Such a file is taken for a log of Node
  * if it can only be written, since a database reads its files too.
  */
-function fileOfAddon(guard: Guard): string | undefined {
+function fileOfAddon(guard: FenceGuard): string | undefined {
   const isOfNode = ({ file, isReadable }: OpenFile): boolean =>
     (!isReadable && guard.earlierFiles.has(file.ino)) ||
     guard.filesOfNode.values().some((path) => isFileAt(file, path));
@@ -54,7 +54,7 @@ function fileOfAddon(guard: Guard): string | undefined {
   return hasAddon ? open.name : undefined;
 }
 
-export function addonOutside(guard: Guard): string | undefined {
+export function describeUnfencedAddon(guard: FenceGuard): string | undefined {
   const file = fileOfAddon(guard);
   if (file !== undefined) return `an addon, which has ${file} open for writing`;
   const server = hasWatchedAddon ? serverOfAddon(guard) : undefined;
@@ -69,7 +69,7 @@ function isDatabase(path: string): boolean {
     openSync(path, constants.O_RDONLY | constants.O_NONBLOCK),
     Buffer.alloc(HEADER_OF_SQLITE.length),
   ];
-  attempt(() => readSync(file, head));
+  undefinedIfThrows(() => readSync(file, head));
   closeSync(file);
   return head.equals(HEADER_OF_SQLITE);
 }
@@ -78,15 +78,15 @@ function isDatabase(path: string): boolean {
 function refuseOutsideDatabase({ guard: { journal }, values }: InterceptedCall): void {
   const texts = values.filter((each): each is string => typeof each === 'string' && each.length < LONGEST_PATH);
   for (const path of texts.map((text) => text.replace(/^file:|\?.*/g, ''))) {
-    if (!attempt(() => isDatabase(path)) || isOwn(journal, resolved(path, true))) continue;
-    journal.add('refused', resolved(path, true));
+    if (!undefinedIfThrows(() => isDatabase(path)) || belongsToTest(journal, realPathOf(path, true))) continue;
+    journal.add('refused', realPathOf(path, true));
     throw fenceError('EROFS', path);
   }
 }
 
-function reportAddonOutside(guard: Guard): void {
+function reportAddonOutside(guard: FenceGuard): void {
   isCheckScheduled = false;
-  const addon = addonOutside(guard);
+  const addon = describeUnfencedAddon(guard);
   if (addon !== undefined) guard.journal.add('unfenced', addon);
 }
 

@@ -3,7 +3,7 @@
  * wraps it, but Node updates no import of that module. So code that was loaded before the fence may have kept the real function, and only its source text can
  * tell. That text is read through the inspector.
  */
-import { thrownOf } from '../../../io/thrown.ts';
+import { summarizeThrown } from '../../../io/thrown.ts';
 
 /** Matches `backup` among the names of an import or a `require` of `node:sqlite`, or as a property, which is also how vitest rewrites an import. */
 const USE_OF_BACKUP = String.raw`[{,]\s*backup\b[^{}]*\}[^;{}]{0,40}node:sqlite|\w\.backup\b`;
@@ -30,11 +30,11 @@ function scriptWithBackup(): string | undefined {
 }
 
 /** Call this once, when `backup` has been wrapped. Returns what the wrapper cannot stop, if anything. */
-export function keptBackup(): string | undefined {
+export function describeUnwrappedBackup(): string | undefined {
   try {
     const script = scriptWithBackup();
     return script && `\`backup\` of node:sqlite, which ${script} has imported`;
   } catch (error) {
-    return `code that the test cannot read (${thrownOf(error).message})`;
+    return `code that the test cannot read (${summarizeThrown(error).message})`;
   }
 }

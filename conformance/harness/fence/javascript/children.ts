@@ -11,9 +11,16 @@ import { basename, resolve } from 'node:path';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { fieldsOf } from '../../../io/fields.ts';
 import { realProcess } from '../../../io/real-process.ts';
-import { isLoader } from '../../clock/executables.ts';
+import { isLoadingTool } from '../../clock/executables.ts';
 import { hasRunNode, noteStart, withoutShell, withPreload } from '../node-starts.ts';
-import { expectCalledByNode, type Guard, type InterceptedCall, nativeModule, prototypeOf, wrap } from './guard.ts';
+import {
+  expectCalledByNode,
+  type FenceGuard,
+  type InterceptedCall,
+  nativeModule,
+  nativePrototypeOf,
+  wrap,
+} from './guard.ts';
 
 /** What `ChildProcess.spawn` and the native `spawnSync` get. */
 interface Start {
@@ -29,7 +36,7 @@ const USUAL_STREAMS = 3;
 
 const OLDER_CHILD = 'a child process that has started before the case';
 
-function withFenceVariables({ journal }: Guard, start: Start, script: string): Start {
+function withFenceVariables({ journal }: FenceGuard, start: Start, script: string): Start {
   const given = Object.fromEntries((start.envPairs ?? []).map((pair) => pair.split(/=(.*)/s, 2)));
   const envPairs = Object.entries(withPreload({ ...given, FINALITY_FENCE: journal.folder }, script)).map((pair) =>
     pair.join('='),
@@ -44,7 +51,7 @@ function isMissing({ file, cwd, envPairs }: Start): boolean {
   return !folders.some((folder) => existsSync(resolve(cwd ?? '', folder, file)));
 }
 
-function supervised({ journal, findSupervisor }: Guard, start: Start): Start | undefined {
+function supervised({ journal, findSupervisor }: FenceGuard, start: Start): Start | undefined {
   const hasFurtherStreams = Array.isArray(start.stdio) && start.stdio.length > USUAL_STREAMS;
   const supervisor = hasFurtherStreams ? undefined : findSupervisor();
   if (supervisor === undefined) return undefined;
@@ -57,13 +64,13 @@ function supervised({ journal, findSupervisor }: Guard, start: Start): Start | u
 }
 
 /** Records the refusal, and returns a start that names a folder as its program, so that Node reports EACCES in its usual way. */
-function refused({ journal }: Guard, start: Start, command: string): Start {
+function refused({ journal }: FenceGuard, start: Start, command: string): Start {
   journal.add('refused', `the child process "${excerpt(command)}"`);
   return { ...start, file: journal.folder };
 }
 
 /** A child's channel for messages has a symbol as its key. */
-function notePipesOf({ connections }: Guard, child: ChildProcess): void {
+function notePipesOf({ connections }: FenceGuard, child: ChildProcess): void {
   const streams = (child.stdio ?? []).map((stream) => fieldsOf(stream)._handle);
   const hidden = Object.getOwnPropertySymbols(child).map((key) => Reflect.get(child, key));
   for (const pipe of [...streams, ...hidden]) if (pipe) connections.add(fieldsOf(pipe));
@@ -82,14 +89,14 @@ function onStart(
   const isNode = given.file === process.execPath || basename(given.file) === 'node';
   const fencesItself = isNode || (isWholeProcess && hasRunNode(journal, command));
   /** A synchronous child ends before the fence can be raised. */
-  const needsFence = (isRaised || (child !== undefined && !isNode)) && !isLoader(given.file) && !isMissing(given);
+  const needsFence = (isRaised || (child !== undefined && !isNode)) && !isLoadingTool(given.file) && !isMissing(given);
   const underSupervisor = needsFence ? supervised(guard, given) : undefined;
   const isUnfenced = needsFence && underSupervisor === undefined && !fencesItself;
   const start = underSupervisor ?? (isNode || isWholeProcess ? withFenceVariables(guard, given, findScript()) : given);
   const result = proceed([isUnfenced && isRaised ? refused(guard, start, command) : start]);
   const pid = Number(fieldsOf(child ?? result).pid) || undefined;
   if (child !== undefined) notePipesOf(guard, child);
-  if (isWholeProcess && !isNode && !isLoader(given.file)) noteStart(journal, pid, command);
+  if (isWholeProcess && !isNode && !isLoadingTool(given.file)) noteStart(journal, pid, command);
   if (isUnfenced && pid !== undefined) journal.add('child', `${pid}\t${excerpt(command)}`);
   return result;
 }
@@ -100,7 +107,7 @@ const isChannel = (pipe: object): boolean => 'pendingHandle' in pipe;
 function onWriteToPipe({ guard, self, proceed }: InterceptedCall): unknown {
   const isToParent = fieldsOf(self).fd === fieldsOf(realProcess.channel).fd;
   const isToOlderChild = isChannel(self) && !isToParent && !guard.connections.has(self);
-  return isToOlderChild && guard.stopsUnfenced(OLDER_CHILD) ? -constants.errno.EPIPE : proceed();
+  return isToOlderChild && guard.mustRefuseUnfenceable(OLDER_CHILD) ? -constants.errno.EPIPE : proceed();
 }
 
 export function fenceChildren(findScript: () => string, isWholeProcess: boolean): void {
@@ -108,5 +115,6 @@ export function fenceChildren(findScript: () => string, isWholeProcess: boolean)
   for (const owner of [nativeModule('spawn_sync'), ChildProcess.prototype])
     wrap(owner, 'spawn', (call) => onStart(call, findScript, isWholeProcess));
   if (isWholeProcess) return;
-  for (const name of ['writeUtf8String', 'writeBuffer']) wrap(prototypeOf('pipe_wrap', 'Pipe'), name, onWriteToPipe);
+  for (const name of ['writeUtf8String', 'writeBuffer'])
+    wrap(nativePrototypeOf('pipe_wrap', 'Pipe'), name, onWriteToPipe);
 }

@@ -19,18 +19,18 @@ import { devNull } from 'node:os';
 import { dirname, join } from 'node:path';
 import { machineTime } from '../../../io/clock.ts';
 import { fieldsOf } from '../../../io/fields.ts';
-import { attempt } from '../../../io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { isPromise } from '../../../io/realms.ts';
-import { adoptIfTemporary, exists, isOwn, outsideFileAt, resolved } from '../own-files.ts';
+import { adoptIfTemporary, belongsToTest, exists, outsideFileAt, realPathOf } from '../own-files.ts';
 import {
   expectCalledByNode,
+  type FenceGuard,
   fenceError,
-  type Guard,
   type InterceptedCall,
   type Method,
   nativeModule,
+  nativePrototypeOf,
   noteFileOfNode,
-  prototypeOf,
   wrap,
   wrapAfterCase,
 } from './guard.ts';
@@ -67,7 +67,7 @@ function ignore(call: InterceptedCall, path: string): unknown {
  * with one of the `suffixes`, such as `-wal`, are copied too.
  */
 export function privateCopyOf(
-  { journal }: Guard,
+  { journal }: FenceGuard,
   path: string,
   content: 'none' | 'empty' | 'same',
   suffixes: readonly string[] = [],
@@ -86,10 +86,10 @@ export function privateCopyOf(
  * Takes a path that is about to be written or created. Returns its real path if the fence must stop the write. With `followsLast`, a symbolic link at the end
  * of the path is followed.
  */
-export function stoppedPath(guard: Guard, written: unknown, followsLast = true): string | undefined {
+export function blockedWritePath(guard: FenceGuard, written: unknown, followsLast = true): string | undefined {
   const { journal } = guard;
-  const path = resolved(textOf(written), followsLast);
-  if (isOwn(journal, path) || adoptIfTemporary(journal, path)) return undefined;
+  const path = realPathOf(textOf(written), followsLast);
+  if (belongsToTest(journal, path) || adoptIfTemporary(journal, path)) return undefined;
   if (journal.isRaised) return path;
   if (followsLast) guard.noteUse(path);
   return undefined;
@@ -100,11 +100,11 @@ function onOpen(call: InterceptedCall, flagsAt: number): unknown {
   const { guard, values, proceed } = call;
   const [written, flags] = [values[0], Number(values[flagsAt])];
   if ((flags & CHANGING_FLAGS) === 0) return proceed();
-  const file = attempt(() => statSync(textOf(written)));
+  const file = undefinedIfThrows(() => statSync(textOf(written)));
   const mustBeNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
   const holdsData = file !== undefined && (file.isFile() || file.isFIFO() || file.isBlockDevice());
   const canChange = file === undefined ? (flags & O_CREAT) !== 0 : holdsData && !mustBeNew;
-  const path = canChange && !/^\/dev\/(std|fd\/)/.test(textOf(written)) ? stoppedPath(guard, written) : undefined;
+  const path = canChange && !/^\/dev\/(std|fd\/)/.test(textOf(written)) ? blockedWritePath(guard, written) : undefined;
   if (path === undefined) return proceed();
   const hasCaseEnded = !exists(guard.journal.folder);
   if (hasCaseEnded) return proceed(values.with(0, devNull).with(flagsAt, O_RDWR));
@@ -115,7 +115,7 @@ function onOpen(call: InterceptedCall, flagsAt: number): unknown {
 
 function stoppedDescriptor({ guard: { journal }, values: [descriptor] }: InterceptedCall): string | undefined {
   if (typeof descriptor !== 'number' || descriptor <= STDERR || !journal.isRaised) return undefined;
-  const file = attempt(() => fstatSync(descriptor));
+  const file = undefinedIfThrows(() => fstatSync(descriptor));
   return file && outsideFileAt(journal, descriptor, file);
 }
 
@@ -135,18 +135,18 @@ function onChangeOfDescriptor(call: InterceptedCall): unknown {
 }
 
 /** A file whose creation the fence has ignored still exists as far as the program knows. */
-const seemsToExist = ({ journal }: Guard, path: string): boolean => exists(path) || journal.has('ignored', path);
+const seemsToExist = ({ journal }: FenceGuard, path: string): boolean => exists(path) || journal.has('ignored', path);
 
 function onChange(call: InterceptedCall, followsLast: boolean): unknown {
   const { guard, values, proceed } = call;
   if (!guard.journal.isRaised) return proceed();
-  const path = resolved(textOf(values[0]), followsLast);
-  return isOwn(guard.journal, path) || !seemsToExist(guard, path) ? proceed() : ignore(call, path);
+  const path = realPathOf(textOf(values[0]), followsLast);
+  return belongsToTest(guard.journal, path) || !seemsToExist(guard, path) ? proceed() : ignore(call, path);
 }
 
 /** This many removals of one file, each within `ONE_LOOP_MS` of the last, count as a loop that waits for the file to disappear. */
 const [MOST_REMOVALS, ONE_LOOP_MS] = [1_000, 1_000];
-const removals = new WeakMap<Guard, Map<string, { readonly count: number; readonly at: number }>>();
+const removals = new WeakMap<FenceGuard, Map<string, { readonly count: number; readonly at: number }>>();
 
 /**
  * Handles the removal of a file or folder. A loop that removes a file until it is gone would never end, so it gets an error. `machineTime` reads the program's
@@ -157,8 +157,8 @@ function onRemoval(call: InterceptedCall): unknown {
   const { journal } = guard;
   /** With a slash at its end, the name of a link stands for the folder to which that link leads. */
   const followsLast = /\/\.?$/.test(textOf(values[0]));
-  const path = journal.isRaised ? resolved(textOf(values[0]), followsLast) : undefined;
-  if (path === undefined || isOwn(journal, path)) return call.proceed();
+  const path = journal.isRaised ? realPathOf(textOf(values[0]), followsLast) : undefined;
+  if (path === undefined || belongsToTest(journal, path)) return call.proceed();
   const ofGuard = removals.getOrInsert(guard, new Map());
   const [last, at] = [ofGuard.get(path), machineTime()];
   const count = last !== undefined && at - last.at < ONE_LOOP_MS ? last.count + 1 : 1;
@@ -174,13 +174,13 @@ function onRemoval(call: InterceptedCall): unknown {
  */
 function onLateRemoval(call: InterceptedCall): unknown {
   const { journal, beganAt } = call.guard;
-  const path = resolved(textOf(call.values[0]), false);
-  const isOld = (attempt(() => lstatSync(path).birthtimeMs) ?? Infinity) <= beganAt;
-  return journal.isRaised && isOld && !isOwn(journal, path) ? settle(call) : call.proceed();
+  const path = realPathOf(textOf(call.values[0]), false);
+  const isOld = (undefinedIfThrows(() => lstatSync(path).birthtimeMs) ?? Infinity) <= beganAt;
+  return journal.isRaised && isOld && !belongsToTest(journal, path) ? settle(call) : call.proceed();
 }
 
 function onNewName(call: InterceptedCall, pathAt: number): unknown {
-  const path = stoppedPath(call.guard, call.values[pathAt], false);
+  const path = blockedWritePath(call.guard, call.values[pathAt], false);
   return path === undefined || exists(path) ? call.proceed() : ignore(call, path);
 }
 
@@ -191,9 +191,9 @@ function onNewName(call: InterceptedCall, pathAt: number): unknown {
 function onMove(call: InterceptedCall): unknown {
   const { guard, values, proceed } = call;
   const { journal } = guard;
-  const [from = '', to = ''] = values.slice(0, 2).map((each) => resolved(textOf(each), false));
-  const isFromInside = isOwn(journal, from);
-  const isToInside = isOwn(journal, to) || (isFromInside && adoptIfTemporary(journal, to));
+  const [from = '', to = ''] = values.slice(0, 2).map((each) => realPathOf(textOf(each), false));
+  const isFromInside = belongsToTest(journal, from);
+  const isToInside = belongsToTest(journal, to) || (isFromInside && adoptIfTemporary(journal, to));
   if ((isFromInside && isToInside) || !journal.isRaised || !seemsToExist(guard, from)) return proceed();
   if (!isToInside) return ignore(call, to);
   journal.add('refused', from);
@@ -201,7 +201,7 @@ function onMove(call: InterceptedCall): unknown {
 }
 
 function onCopy({ guard, values, proceed }: InterceptedCall): unknown {
-  const path = stoppedPath(guard, values[1]);
+  const path = blockedWritePath(guard, values[1]);
   return path === undefined ? proceed() : proceed(values.with(1, privateCopyOf(guard, path, 'none')));
 }
 
@@ -209,14 +209,14 @@ function onCopy({ guard, values, proceed }: InterceptedCall): unknown {
 function onTemporaryName(call: InterceptedCall): unknown {
   const { guard, values, proceed } = call;
   const { journal } = guard;
-  const pattern = resolved(`${textOf(values[0])}XXXXXX`, false);
+  const pattern = realPathOf(`${textOf(values[0])}XXXXXX`, false);
   if (!journal.has('temporary', dirname(pattern))) {
-    const isStopped = journal.isRaised && !isOwn(journal, pattern);
+    const isStopped = journal.isRaised && !belongsToTest(journal, pattern);
     return isStopped ? proceed(values.with(0, privateCopyOf(guard, pattern, 'none'))) : proceed();
   }
   const adopt = (made: unknown): unknown => {
     const [path] = [made].flat();
-    if (path !== undefined) guard.run(() => journal.add('own', resolved(textOf(path), false)));
+    if (path !== undefined) guard.run(() => journal.add('own', realPathOf(textOf(path), false)));
     return made;
   };
   const request = requestOf(call);
@@ -302,7 +302,7 @@ export function fenceFiles(): void {
     });
   }
   if ('WriteFileJob' in native) {
-    wrap(prototypeOf('fs', 'WriteFileJob'), 'run', onRunOfWriteJob);
+    wrap(nativePrototypeOf('fs', 'WriteFileJob'), 'run', onRunOfWriteJob);
     wrap(fs, 'writeFile', onWriteFile);
   }
   for (const [name, answer] of Object.entries(CHANGES_OF_FILES)) if (name in native) wrap(native, name, answer);

@@ -6,10 +6,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { fstatSync, readdirSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { attempt } from '../../../io/launch/tree.ts';
+import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { realProcess } from '../../../io/real-process.ts';
 import { setImmediate, setTimeout } from '../../../io/timers.ts';
-import type { Journal } from '../journal.ts';
+import type { FenceJournal } from '../journal.ts';
 
 export type Method = (...values: unknown[]) => unknown;
 
@@ -17,21 +17,22 @@ export type Method = (...values: unknown[]) => unknown;
 const LAST_JOBS_MS = 1_000;
 
 /** Null marks the fence's own work, which is behind no fence. */
-const current = new AsyncLocalStorage<Guard | null>();
-let guardOfProcess: Guard | undefined;
-const openGuards = new Set<Guard>();
+const current = new AsyncLocalStorage<FenceGuard | null>();
+let guardOfProcess: FenceGuard | undefined;
+const openGuards = new Set<FenceGuard>();
 
 type NativeModule = Readonly<Record<string, unknown>>;
 const nativeModules = new Map<string, NativeModule>();
 
-export const openDescriptors = (): readonly number[] => (attempt(() => readdirSync('/dev/fd')) ?? []).map(Number);
+export const openDescriptors = (): readonly number[] =>
+  (undefinedIfThrows(() => readdirSync('/dev/fd')) ?? []).map(Number);
 
-export class Guard {
-  readonly journal: Journal;
+export class FenceGuard {
+  readonly journal: FenceJournal;
   /** When the fence was created, by the clock of the file system. */
   readonly beganAt: number;
   /** The inodes of the files that this process had open before the guard began. */
-  readonly earlierFiles = new Set(openDescriptors().map((each) => attempt(() => fstatSync(each).ino)));
+  readonly earlierFiles = new Set(openDescriptors().map((each) => undefinedIfThrows(() => fstatSync(each).ino)));
   /** The files that any code has opened for writing through Node since then. An addon has opened all others. */
   readonly filesOfNode = new Set<string>();
 
@@ -47,15 +48,15 @@ export class Guard {
   /** Returns the path of the supervisor for a child process, if that can run. */
   readonly findSupervisor: () => string | undefined;
 
-  constructor(journal: Journal, findSupervisor: Guard['findSupervisor'] = () => undefined) {
+  constructor(journal: FenceJournal, findSupervisor: FenceGuard['findSupervisor'] = () => undefined) {
     this.journal = journal;
-    this.beganAt = attempt(() => statSync(journal.folder).birthtimeMs) ?? 0;
+    this.beganAt = undefinedIfThrows(() => statSync(journal.folder).birthtimeMs) ?? 0;
     this.findSupervisor = findSupervisor;
     openGuards.add(this);
   }
 
   /** Runs work of the fence itself, which the fence must not stop. */
-  run<Result>(work: (guard: Guard) => Result): Result {
+  run<Result>(work: (guard: FenceGuard) => Result): Result {
     return current.run(null, work, this);
   }
 
@@ -67,7 +68,7 @@ export class Guard {
    * Call this when the program is about to use something that nothing can fence. Returns true if the fence is raised, and the use must fail.
    * Otherwise the fence will not be raised.
    */
-  stopsUnfenced(what: string): boolean {
+  mustRefuseUnfenceable(what: string): boolean {
     const { isRaised } = this.journal;
     this.journal.add(isRaised ? 'refused' : 'unfenced', what);
     return isRaised;
@@ -79,20 +80,20 @@ export class Guard {
   }
 }
 
-export const behindFence = <Result>(guard: Guard, work: () => Result): Result => current.run(guard, work);
+export const behindFence = <Result>(guard: FenceGuard, work: () => Result): Result => current.run(guard, work);
 
 /** From now on, all code of this process is behind the fence. */
-export function guardWholeProcess(guard: Guard): void {
+export function guardWholeProcess(guard: FenceGuard): void {
   guardOfProcess = guard;
 }
 
 /** The guard behind which the running code has begun, even if its case has ended. */
-function guardOfOrigin(): Guard | undefined {
+function guardOfOrigin(): FenceGuard | undefined {
   const stored = current.getStore();
   return stored === null ? undefined : (stored ?? guardOfProcess);
 }
 
-export function currentGuard(): Guard | undefined {
+export function currentGuard(): FenceGuard | undefined {
   const guard = guardOfOrigin();
   return guard !== undefined && openGuards.has(guard) ? guard : undefined;
 }
@@ -103,7 +104,7 @@ export function noteFileOfNode(path: string): void {
 
 /** One call of a wrapped method. `proceed` calls the real method, by default with the same values. */
 export interface InterceptedCall {
-  readonly guard: Guard;
+  readonly guard: FenceGuard;
   readonly self: object;
   readonly values: readonly unknown[];
   proceed(values?: readonly unknown[]): unknown;
@@ -121,7 +122,7 @@ export function wrapIfPossible(
   handler: (call: InterceptedCall) => unknown,
   findGuard = currentGuard,
 ): boolean {
-  const real: unknown = attempt(() => Reflect.get(owner, name));
+  const real: unknown = undefinedIfThrows(() => Reflect.get(owner, name));
   if (typeof real !== 'function') return false;
   const decide = (self: object, values: readonly unknown[], call: (values: readonly unknown[]) => unknown): unknown => {
     const guard = findGuard();
@@ -156,7 +157,7 @@ export function expectCalledByNode(module: string, name: string, use: () => unkn
   Reflect.set(native, name, () => {
     isCalled = true;
   });
-  attempt(use);
+  undefinedIfThrows(use);
   Reflect.set(native, name, real);
   if (!isCalled) throw new Error(`Node does not call ${name} of ${module}`);
 }
@@ -177,7 +178,7 @@ function loadNativeModule(name: string): NativeModule {
   }
 }
 
-export const prototypeOf = (module: string, name: string): object =>
+export const nativePrototypeOf = (module: string, name: string): object =>
   Reflect.get(nativeModule(module)[name] as object, 'prototype');
 
 /** Makes an error with a `code`, like that of a failed system call. */

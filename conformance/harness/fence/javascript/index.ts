@@ -3,9 +3,9 @@
  * `Fence.inside` and the preloaded script call this. The wrappers stay, but stop only the code that runs behind a `Guard`.
  */
 import { syncBuiltinESMExports } from 'node:module';
-import { thrownOf } from '../../../io/thrown.ts';
+import { summarizeThrown } from '../../../io/thrown.ts';
 import { fenceAddons, watchLoadedAddons } from './addons.ts';
-import { keptBackup } from './backups.ts';
+import { describeUnwrappedBackup } from './backups.ts';
 import { fenceChildren } from './children.ts';
 import { fenceFiles } from './files.ts';
 import type { InterceptedCall } from './guard.ts';
@@ -31,9 +31,9 @@ function install({ findScript, isWholeProcess, onCallOfAddon }: Installation): s
     fenceChildren(findScript, isWholeProcess);
     fenceThreads(findScript, isWholeProcess);
     fenceAddons(onCallOfAddon);
-    return isWholeProcess ? undefined : keptBackup();
+    return isWholeProcess ? undefined : describeUnwrappedBackup();
   } catch (error) {
-    return `this runtime, whose native modules cannot be wrapped (${thrownOf(error).message})`;
+    return `this runtime, whose native modules cannot be wrapped (${summarizeThrown(error).message})`;
   } finally {
     syncBuiltinESMExports();
   }

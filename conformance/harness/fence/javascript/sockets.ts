@@ -10,16 +10,16 @@ import { constants } from 'node:os';
 import { PassThrough } from 'node:stream';
 import { type Address, addressText } from '../../../io/address.ts';
 import { fieldsOf } from '../../../io/fields.ts';
-import { attempt } from '../../../io/launch/tree.ts';
-import { exists, resolved } from '../own-files.ts';
-import { listenerAt, serverEntry } from '../own-servers.ts';
+import { undefinedIfThrows } from '../../../io/launch/tree.ts';
+import { exists, realPathOf } from '../own-files.ts';
+import { ownerOfAddress, serverEntry } from '../own-servers.ts';
 import {
   behindFence,
+  type FenceGuard,
   fenceError,
-  type Guard,
   type InterceptedCall,
   type Method,
-  prototypeOf,
+  nativePrototypeOf,
   wrap,
   wrapAfterCase,
 } from './guard.ts';
@@ -31,7 +31,7 @@ const pathsOfPipes = new WeakMap<object, string>();
 
 const nameOf = (address: Address): string => `the server at ${addressText(address)}`;
 
-function refuse({ journal, refusedServers }: Guard, server: string): void {
+function refuse({ journal, refusedServers }: FenceGuard, server: string): void {
   journal.add('refused', server);
   refusedServers.add(server);
 }
@@ -40,7 +40,7 @@ function refuse({ journal, refusedServers }: Guard, server: string): void {
 function onConnect({ guard, self, proceed }: InterceptedCall, address: Address): unknown {
   const { journal } = guard;
   guard.connections.add(self);
-  const listener = listenerAt(journal, address);
+  const listener = ownerOfAddress(journal, address);
   if (listener === 'of the test') return proceed();
   if (!journal.isRaised) {
     if (listener === 'outside') guard.noteUse(nameOf(address));
@@ -68,15 +68,15 @@ const plainHandleOf = (socket: Socket): object => {
 };
 
 /** Names the server at the other end of a connection, unless that belongs to the test. A client of the program is no server. */
-function outsidePeerOf({ journal, connections }: Guard, socket: Socket): string | undefined {
+function outsidePeerOf({ journal, connections }: FenceGuard, socket: Socket): string | undefined {
   const { server, _isStdio: isStdio, _handle: handle } = fieldsOf(socket);
   if (server || isStdio || socket.connecting || !handle) return undefined;
   const { remoteAddress: host, remotePort: port } = socket;
   const pipe = plainHandleOf(socket);
   const path = pathsOfPipes.get(pipe);
   const address = host !== undefined && port !== undefined ? { host, port } : path && { path };
-  if (address) return listenerAt(journal, address) === 'outside' ? nameOf(address) : undefined;
-  const isPipe = Object.getPrototypeOf(pipe) === prototypeOf('pipe_wrap', 'Pipe');
+  if (address) return ownerOfAddress(journal, address) === 'outside' ? nameOf(address) : undefined;
+  const isPipe = Object.getPrototypeOf(pipe) === nativePrototypeOf('pipe_wrap', 'Pipe');
   return isPipe && !connections.has(pipe) ? UNKNOWN_PIPE : undefined;
 }
 
@@ -84,7 +84,7 @@ function outsidePeerOf({ journal, connections }: Guard, socket: Socket): string 
  * A client that is older than the case serves other cases too, which a refusal would break. So if the program uses one for a server outside the
  * test, the fence is not raised.
  */
-function noteOlderConnection(guard: Guard, socket: Socket): void {
+function noteOlderConnection(guard: FenceGuard, socket: Socket): void {
   const { journal, connections } = guard;
   if (socket.connecting || connections.has(plainHandleOf(socket))) return;
   const peer = outsidePeerOf(guard, socket);
@@ -92,7 +92,7 @@ function noteOlderConnection(guard: Guard, socket: Socket): void {
   else if (peer !== UNKNOWN_PIPE) journal.add('unfenced', `a connection from before the case to ${peer}`);
 }
 
-function refusalOf(guard: Guard, socket: Socket): Error | undefined {
+function refusalOf(guard: FenceGuard, socket: Socket): Error | undefined {
   if (!guard.journal.isRaised) return void noteOlderConnection(guard, socket);
   const peer = outsidePeerOf(guard, socket);
   if (peer === undefined) return undefined;
@@ -129,7 +129,7 @@ function onDatagram({ guard: { journal }, self, values, proceed }: InterceptedCa
   const peer = { address: String(host), port: Number(port) };
   if (typeof port !== 'number') Reflect.get(self, 'getpeername').call(self, peer);
   const address = { host: peer.address, port: peer.port };
-  const listener = listenerAt(journal, address);
+  const listener = ownerOfAddress(journal, address);
   if (listener === 'of the test') return proceed();
   journal.add('ignored', nameOf(address));
   return 1 + Buffer.concat(pieces as Uint8Array[]).length;
@@ -148,7 +148,7 @@ function onListen({ guard, self, proceed }: InterceptedCall): unknown {
 
 /** A socket holds no data, so the program may make one anywhere. It may then connect to that socket, and remove it. */
 function onBindOfPipe({ guard, values: [path], proceed }: InterceptedCall): unknown {
-  if (!exists(String(path))) guard.journal.add('own', resolved(String(path), false));
+  if (!exists(String(path))) guard.journal.add('own', realPathOf(String(path), false));
   return proceed();
 }
 
@@ -156,7 +156,7 @@ let notesPaths = false;
 
 /** Call this before the user's code first runs, also behind no fence, since a pool keeps its connections for later cases. */
 export function notePathsOfPipes(): void {
-  const pipes = notesPaths ? undefined : attempt(() => prototypeOf('pipe_wrap', 'Pipe'));
+  const pipes = notesPaths ? undefined : undefinedIfThrows(() => nativePrototypeOf('pipe_wrap', 'Pipe'));
   if (pipes === undefined) return;
   notesPaths = true;
   const noting = new Proxy(Reflect.get(pipes, 'connect') as Method, {
@@ -170,15 +170,15 @@ export function notePathsOfPipes(): void {
 
 export function fenceSockets(): void {
   for (const name of ['connect', 'connect6'])
-    fenceConnect(prototypeOf('tcp_wrap', 'TCP'), name, ([, host, port]) => ({
+    fenceConnect(nativePrototypeOf('tcp_wrap', 'TCP'), name, ([, host, port]) => ({
       host: String(host),
       port: Number(port),
     }));
   notePathsOfPipes();
-  fenceConnect(prototypeOf('pipe_wrap', 'Pipe'), 'connect', ([, path]) => ({ path: String(path) }));
-  wrap(prototypeOf('pipe_wrap', 'Pipe'), 'bind', onBindOfPipe);
+  fenceConnect(nativePrototypeOf('pipe_wrap', 'Pipe'), 'connect', ([, path]) => ({ path: String(path) }));
+  wrap(nativePrototypeOf('pipe_wrap', 'Pipe'), 'bind', onBindOfPipe);
   wrap(Socket.prototype, '_writeGeneric', onWrite);
   wrap(Server.prototype, 'listen', onListen);
   wrap(prototypeOfHttp2Sessions(), 'request', onHttp2Request);
-  for (const name of ['send', 'send6']) wrap(prototypeOf('udp_wrap', 'UDP'), name, onDatagram);
+  for (const name of ['send', 'send6']) wrap(nativePrototypeOf('udp_wrap', 'UDP'), name, onDatagram);
 }

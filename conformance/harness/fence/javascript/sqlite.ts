@@ -7,11 +7,11 @@ import { rmSync, statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
 import { fieldsOf } from '../../../io/fields.ts';
-import { attempt } from '../../../io/launch/tree.ts';
-import { isOwn, resolved } from '../own-files.ts';
+import { undefinedIfThrows } from '../../../io/launch/tree.ts';
+import { belongsToTest, realPathOf } from '../own-files.ts';
 import { writableFilesOutside } from './addons.ts';
-import { privateCopyOf, stoppedPath } from './files.ts';
-import { fenceError, type Guard, type InterceptedCall, noteFileOfNode, wrap } from './guard.ts';
+import { blockedWritePath, privateCopyOf } from './files.ts';
+import { type FenceGuard, fenceError, type InterceptedCall, noteFileOfNode, wrap } from './guard.ts';
 
 /** An `import` would fix the names of the module for all later imports, before they are wrapped. */
 export const sqlite: typeof import('node:sqlite') = process.getBuiltinModule('node:sqlite');
@@ -37,15 +37,18 @@ function noteFilesOf(location: string): void {
 const knownDatabases = new WeakSet<DatabaseSync>();
 
 /** Makes up for an opening that was not seen. That has left an empty file if the database was new. */
-function noteFirstUse(guard: Guard, database: DatabaseSync): void {
+function noteFirstUse(guard: FenceGuard, database: DatabaseSync): void {
   if (knownDatabases.has(database)) return;
   knownDatabases.add(database);
-  const location = attempt(() => database.location());
+  const location = undefinedIfThrows(() => database.location());
   if (!location) return;
   noteFilesOf(location);
-  const path = stoppedPath(guard, location);
+  const path = blockedWritePath(guard, location);
   const file = path === undefined ? undefined : statSync(path, { throwIfNoEntry: false });
-  if (file?.size === 0 && file.birthtimeMs > (attempt(() => statSync(guard.journal.flag).mtimeMs) ?? guard.beganAt))
+  if (
+    file?.size === 0 &&
+    file.birthtimeMs > (undefinedIfThrows(() => statSync(guard.journal.raisedFlagPath).mtimeMs) ?? guard.beganAt)
+  )
     rmSync(location);
 }
 
@@ -53,7 +56,7 @@ function onOpen({ guard, values, proceed }: InterceptedCall): unknown {
   const location = pathOf(values[0]);
   if (location === undefined) return proceed();
   noteFilesOf(location);
-  const path = fieldsOf(values[1]).readOnly === true ? undefined : stoppedPath(guard, location);
+  const path = fieldsOf(values[1]).readOnly === true ? undefined : blockedWritePath(guard, location);
   if (path === undefined) return proceed();
   /** With `same`, the copy has the file's content. The latest transactions may still be in the log beside the database, so that is copied too. */
   const copy = privateCopyOf(guard, path, 'same', ['-wal']);
@@ -61,28 +64,30 @@ function onOpen({ guard, values, proceed }: InterceptedCall): unknown {
 }
 
 function onBackup({ guard, values, proceed }: InterceptedCall): unknown {
-  const path = stoppedPath(guard, pathOf(values[1]));
+  const path = blockedWritePath(guard, pathOf(values[1]));
   return path === undefined ? proceed() : proceed(values.with(1, privateCopyOf(guard, path, 'none')));
 }
 
-function refuse({ journal }: Guard, what: string): never {
+function refuse({ journal }: FenceGuard, what: string): never {
   journal.add('refused', what);
   throw fenceError('EROFS', what);
 }
 
-function refuseNamedFile(guard: Guard, sql: string, values: readonly unknown[]): void {
+function refuseNamedFile(guard: FenceGuard, sql: string, values: readonly unknown[]): void {
   for (const [, written] of sql.matchAll(NAMES_FILE)) {
     const name = written ?? values.find((each) => typeof each === 'string' && each !== sql);
     if (name === undefined) refuse(guard, 'a database whose name a statement computes');
     const location = pathOf(name);
-    const path = location && stoppedPath(guard, location);
+    const path = location && blockedWritePath(guard, location);
     if (path) refuse(guard, path);
   }
 }
 
-function outsideFileOf({ journal }: Guard, database: DatabaseSync): string | undefined {
-  const files = attempt(() => database.prepare('PRAGMA database_list').all()) ?? [];
-  return files.map(({ file }) => String(file)).find((file) => file !== '' && !isOwn(journal, resolved(file, true)));
+function outsideFileOf({ journal }: FenceGuard, database: DatabaseSync): string | undefined {
+  const files = undefinedIfThrows(() => database.prepare('PRAGMA database_list').all()) ?? [];
+  return files
+    .map(({ file }) => String(file))
+    .find((file) => file !== '' && !belongsToTest(journal, realPathOf(file, true)));
 }
 
 function readingOnly({ guard, proceed }: InterceptedCall, database: DatabaseSync, path: string): unknown {

@@ -7,7 +7,7 @@ import { getCallSites } from 'node:util';
 import { MessagePort, Worker } from 'node:worker_threads';
 import { fieldsOf } from '../../../io/fields.ts';
 import { processReport } from '../../../io/real-process.ts';
-import { fenceError, type Guard, type InterceptedCall, wrap } from './guard.ts';
+import { type FenceGuard, fenceError, type InterceptedCall, wrap } from './guard.ts';
 
 const OLDER_THREAD = 'a worker thread that has started before the case';
 /** These send messages only to run a worker, or to load a module. */
@@ -16,10 +16,10 @@ const LOADERS = /^node:internal\/(worker|modules\/esm\/hooks)|\/node_modules\/es
 const NEAREST_FRAMES = 10;
 
 /** The guard of the thread whose constructor is running, if that thread will load the script. */
-let guardOfNewThread: Guard | undefined;
+let guardOfNewThread: FenceGuard | undefined;
 
 /** The script removes the variable again, since the thread may share its variables with the process. */
-function loadingOf({ journal }: Guard, script: string): string {
+function loadingOf({ journal }: FenceGuard, script: string): string {
   const require = `process.getBuiltinModule('node:module').createRequire(${JSON.stringify(script)})`;
   return `process.env.FINALITY_FENCE_OF_THREAD = ${JSON.stringify(journal.folder)}; ${require}(${JSON.stringify(script)});`;
 }
@@ -41,12 +41,12 @@ function withScript(message: Readonly<Record<string, unknown>>, loading: string)
 const isSentByLoader = (): boolean => getCallSites(NEAREST_FRAMES).some(({ scriptName }) => LOADERS.test(scriptName));
 
 function onWorkForOlderThread({ guard, proceed }: InterceptedCall): unknown {
-  if (guard.stopsUnfenced(OLDER_THREAD)) throw fenceError('EPIPE', OLDER_THREAD);
+  if (guard.mustRefuseUnfenceable(OLDER_THREAD)) throw fenceError('EPIPE', OLDER_THREAD);
   return proceed();
 }
 
 /** A port does not tell where it leads, so any older thread may be at its other end. */
-function mayLeadToOlderThread({ threads }: Guard): boolean {
+function mayLeadToOlderThread({ threads }: FenceGuard): boolean {
   if (isSentByLoader()) return false;
   return processReport().workers.some(({ header }) => !threads.has(header.threadId));
 }

@@ -3,10 +3,10 @@
  * accepted. Its state says whether the agent still works, and nothing about that effect.
  */
 
-import { cardFor03, meantBy03, responseIn03 } from '../../../harness/process/wire/a2a-0-3.ts';
-import { asText, fieldOf } from '../../../io/values.ts';
+import { cardFor03, methodOfVersion1For, responseIn03 } from '../../../harness/process/wire/a2a-0-3.ts';
+import { asText, valueAtDottedName } from '../../../io/values.ts';
 import { routeFrom, type Verb } from '../../effects-file/spec.ts';
-import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
+import { type Dialect, extraFieldsOf, PLAIN_DIALECT } from '../dialect.ts';
 import type { MockCall, RawRequest } from '../request.ts';
 import type { Resource } from '../resource.ts';
 import { PLAIN_HMAC } from '../signatures.ts';
@@ -35,17 +35,17 @@ function card(_: unknown, { headers: { host = '', 'a2a-version': version } }: Ra
 }
 
 /** Whether the message asks for a response while its task is still at work. Any other gets its response when the task is over. */
-export const returnsAtOnce = ({ fields }: MockCall): boolean =>
-  fieldOf(fields, 'params.configuration.returnImmediately') === true ||
-  fieldOf(fields, 'params.configuration.blocking') === false;
+export const asksForImmediateResponse = ({ fields }: MockCall): boolean =>
+  valueAtDottedName(fields, 'params.configuration.returnImmediately') === true ||
+  valueAtDottedName(fields, 'params.configuration.blocking') === false;
 
 const contextOf = ({ fields, id }: Resource): string =>
-  asText(fieldOf(fields, 'params.message.contextId')) || `context-${id}`;
+  asText(valueAtDottedName(fields, 'params.message.contextId')) || `context-${id}`;
 
 const stateOf = ({ task }: Resource): string => `TASK_STATE_${(task?.state ?? 'rejected').toUpperCase()}`;
 
 function taskOf(resource: Resource): object {
-  const [state, history] = [stateOf(resource), [fieldOf(resource.fields, 'params.message') ?? []].flat()];
+  const [state, history] = [stateOf(resource), [valueAtDottedName(resource.fields, 'params.message') ?? []].flat()];
   return {
     id: resource.id,
     contextId: contextOf(resource),
@@ -57,7 +57,7 @@ function taskOf(resource: Resource): object {
 
 function response({ fields: { id = null, method } }: MockCall, body: object): object {
   const inVersion1 = { jsonrpc: '2.0', id, ...body };
-  const isOfVersion03 = meantBy03(method) !== undefined;
+  const isOfVersion03 = methodOfVersion1For(method) !== undefined;
   return isOfVersion03 ? responseIn03(inVersion1) : inVersion1;
 }
 
@@ -68,7 +68,7 @@ const object = (call: MockCall, resource: Resource): object =>
 function advanceTask(call: MockCall, resource: Resource, fault?: string): boolean {
   const { verb } = call.route;
   if (verb === 'do') {
-    const state = returnsAtOnce(call) ? 'working' : 'completed';
+    const state = asksForImmediateResponse(call) ? 'working' : 'completed';
     // `looks` counts the program's polls of the task.
     resource.task = { state, looks: 0, isStalled: fault === 'task-stalls' };
     return true;
@@ -88,36 +88,36 @@ function poll(task: NonNullable<Resource['task']>): void {
 }
 
 const DIALECT: Dialect = {
-  ...PLAIN,
+  ...PLAIN_DIALECT,
   keepsDeclined: true,
   ignoresPayload: true,
   replaysLatest: true,
   idPrefix: () => 'task',
   unsupportedFeature: ({ fields }) =>
-    fieldOf(fields, 'params.message.taskId') ? 'a further message to a task' : undefined,
+    valueAtDottedName(fields, 'params.message.taskId') ? 'a further message to a task' : undefined,
   forbids: (_, { task }) => task?.state === 'completed',
   advanceTask,
   object,
   list(call, ledger) {
-    const context = fieldOf(call.fields, 'params.contextId');
+    const context = valueAtDottedName(call.fields, 'params.contextId');
     const resources = ledger.of(call).filter((resource) => !context || contextOf(resource) === context);
     // A list counts as a poll of each task.
     for (const resource of resources) advanceTask(call, resource);
-    const wanted = /^TASK_STATE_(?!UNSPECIFIED).+/.exec(String(fieldOf(call.fields, 'params.status')))?.[0];
+    const wanted = /^TASK_STATE_(?!UNSPECIFIED).+/.exec(String(valueAtDottedName(call.fields, 'params.status')))?.[0];
     const tasks = resources.filter((resource) => !wanted || stateOf(resource) === wanted).map(taskOf);
     const result = { tasks: tasks.toReversed(), nextPageToken: '', pageSize: tasks.length, totalSize: tasks.length };
     return { status: 200, json: response(call, { result }) };
   },
   failure(kind, call, resource) {
     if (kind === 'declined' && resource !== undefined)
-      return { status: 200, json: object(call, resource), gist: '"rejected"' };
+      return { status: 200, json: object(call, resource), summaryForReport: '"rejected"' };
     const [code, message] =
       kind === 'not_found'
         ? [-32001, 'Task not found']
         : kind === 'wrong_state'
           ? [-32002, 'Task cannot be canceled']
           : [-32603, 'Internal error'];
-    return { status: 200, json: response(call, { error: { code, message } }), gist: `"${message}"` };
+    return { status: 200, json: response(call, { error: { code, message } }), summaryForReport: `"${message}"` };
   },
 };
 
@@ -144,5 +144,5 @@ export const A2A: Preset = {
   replies: { 'GET /.well-known/agent-card.json': card, 'GET /.well-known/agent.json': card },
   /** The agent's card offers no push notifications, so there are no webhooks. */
   webhooks: { variable: '', types: [], events: () => [], scheme: PLAIN_HMAC },
-  words: { failed: {}, pending: {} },
+  nonSuccessStatuses: { failed: {}, pending: {} },
 };

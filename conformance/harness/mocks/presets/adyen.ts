@@ -4,16 +4,16 @@
  * response "received", and only a webhook tells how it ended.
  */
 import { isoTime } from '../../../io/clock.ts';
-import { asText, fieldOf, leavesOf, withField } from '../../../io/values.ts';
+import { asText, leavesOf, valueAtDottedName, withField } from '../../../io/values.ts';
 import { isCreating, routeFrom, routeOf, type Verb } from '../../effects-file/spec.ts';
 import type { ProviderFailure } from '../../events/events.ts';
 import { moneyIn } from '../../events/money.ts';
-import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
+import { type Dialect, extraFieldsOf, PLAIN_DIALECT } from '../dialect.ts';
 import type { LedgerEvent } from '../ledger.ts';
 import type { MockCall, MockReply } from '../request.ts';
-import { aliasOf, type Resource } from '../resource.ts';
+import { type Resource, relatedObjectIdOf } from '../resource.ts';
 import { hmac } from '../signatures.ts';
-import { noInteger, tooLong, tooMuchMetadata } from './limits.ts';
+import { integerViolation, lengthViolation, metadataViolation } from './limits.ts';
 import type { Preset } from './preset.ts';
 
 const PAYMENTS = '/:version/payments';
@@ -27,19 +27,21 @@ const amountOf = ({ money }: Resource, value = money.amount ?? 0) => ({ currency
 
 /** Only a card has a brand. The customer of a session pays by card. */
 function methodOf({ fields }: Resource): { readonly type: string; readonly brand?: string } {
-  const type = asText(fieldOf(fields, 'paymentMethod.type')) ?? 'scheme';
-  return type === 'scheme' ? { type, brand: asText(fieldOf(fields, 'paymentMethod.brand')) ?? 'visa' } : { type };
+  const type = asText(valueAtDottedName(fields, 'paymentMethod.type')) ?? 'scheme';
+  return type === 'scheme'
+    ? { type, brand: asText(valueAtDottedName(fields, 'paymentMethod.brand')) ?? 'visa' }
+    : { type };
 }
 
 /** Returns the `pspReference` of a modification, such as `capture_n_1`. A rejected refund has no id in the ledger, and gets `rejectedundo_n_1`. */
 function referenceOf(verb: Verb, resource: Resource, isRejected: boolean): string {
-  if (isRejected) return aliasOf(resource, `rejected${verb}`);
-  return verb === 'commit' ? aliasOf(resource, 'capture') : (resource.refunds.at(-1)?.id ?? '');
+  if (isRejected) return relatedObjectIdOf(resource, `rejected${verb}`);
+  return verb === 'commit' ? relatedObjectIdOf(resource, 'capture') : (resource.refunds.at(-1)?.id ?? '');
 }
 
 function sessionResponse({ fields }: MockCall, resource: Resource): object {
   const { merchantAccount, reference, amount = amountOf(resource), returnUrl, mode = 'embedded' } = fields;
-  const expiresAt = isoTime(resource.pageEnd ?? resource.created);
+  const expiresAt = isoTime(resource.pageExpiresAt ?? resource.created);
   const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${resource.id}` };
   const { id } = resource;
   return { id, sessionData: 'made-up', mode, ...page, amount, expiresAt, merchantAccount, reference, returnUrl };
@@ -108,31 +110,32 @@ const METADATA = { entries: 20, name: 20, value: 80 };
 /** Adyen documents the code 177 for too much metadata. The preset gives 702, that of an unreadable request, for the other limits. */
 function invalid({ fields }: MockCall, key: string | null): MockReply | undefined {
   const violation = [
-    tooLong('Idempotency-Key', key, MAX_KEY_LENGTH),
-    noInteger(fields, MONEY.amount, 0),
-    tooLong('reference', fields.reference, MAX_REFERENCE_LENGTH),
-    tooMuchMetadata(fields, 'metadata', METADATA),
+    lengthViolation('Idempotency-Key', key, MAX_KEY_LENGTH),
+    integerViolation(fields, MONEY.amount, 0),
+    lengthViolation('reference', fields.reference, MAX_REFERENCE_LENGTH),
+    metadataViolation(fields, 'metadata', METADATA),
   ].find(Boolean);
   if (violation === undefined) return undefined;
   const { rule, message } = violation;
   const [status, errorCode] = rule === 'metadata' ? [422, '177'] : [400, '702'];
-  return { status, gist: message, json: { status, errorCode, message, errorType: 'validation' } };
+  return { status, summaryForReport: message, json: { status, errorCode, message, errorType: 'validation' } };
 }
 
 /** A payment waits for its capture if the request says so, or if the account does. A file describes such an account by writing `prepare`. */
 const initialState: Dialect['initialState'] = ({ effect }, fields) =>
-  routeOf(effect, 'prepare') !== undefined || asText(fieldOf(fields, 'additionalData.manualCapture')) === 'true'
+  routeOf(effect, 'prepare') !== undefined ||
+  asText(valueAtDottedName(fields, 'additionalData.manualCapture')) === 'true'
     ? 'held'
     : 'applied';
 
 const DIALECT: Dialect = {
-  ...PLAIN,
+  ...PLAIN_DIALECT,
   acceptsRepeats: false,
   keepsDeclined: true,
   ignoresPayload: true,
   idPrefix: (call) => (isSession(call) ? 'cs' : 'psp'),
   target: (call, ledger) =>
-    ledger.of(call).find((resource) => [resource.id, aliasOf(resource, 'psp')].includes(call.id ?? '')),
+    ledger.of(call).find((resource) => [resource.id, relatedObjectIdOf(resource, 'psp')].includes(call.id ?? '')),
   money: ({ fields }) => moneyIn(fields, MONEY),
   invalid,
   initialState,
@@ -146,7 +149,8 @@ const DIALECT: Dialect = {
   failure,
   readResponse: (call, { json }) => ({
     ...moneyIn(json, MONEY),
-    state: isCreating(call.route.verb) && fieldOf(json, 'resultCode') !== 'Authorised' ? 'created' : undefined,
+    state:
+      isCreating(call.route.verb) && valueAtDottedName(json, 'resultCode') !== 'Authorised' ? 'created' : undefined,
   }),
 };
 
@@ -182,7 +186,7 @@ function additionalDataOf({ resource, call }: LedgerEvent): object {
 
 const events: Preset['webhooks']['events'] = (event) => {
   const { kind, resource, call } = event;
-  const [verb, payment] = [modificationIn(event), aliasOf(resource, 'psp')];
+  const [verb, payment] = [modificationIn(event), relatedObjectIdOf(resource, 'psp')];
   const type = eventCodeOf(event);
   const moved = verb === 'commit' ? resource.taken : resource.refunds.at(-1)?.amount;
   const item = {
@@ -215,9 +219,9 @@ const SIGNED = [
 
 /** The signature is a field of each item. */
 function withSignatures(json: unknown, secret: string): unknown {
-  const items = fieldOf(json, 'notificationItems');
+  const items = valueAtDottedName(json, 'notificationItems');
   const signedItems = (Array.isArray(items) ? items : []).map((each: unknown) => {
-    const text = SIGNED.map((name) => fieldOf(each, `NotificationRequestItem.${name}`)).join(':');
+    const text = SIGNED.map((name) => valueAtDottedName(each, `NotificationRequestItem.${name}`)).join(':');
     return withField(
       each,
       ['NotificationRequestItem', 'additionalData', 'hmacSignature'],
@@ -254,9 +258,12 @@ export const ADYEN: Preset = {
     variable: 'ADYEN_HMAC_KEY',
     types: ['AUTHORISATION', ...Object.values(CODES), 'CANCEL_OR_REFUND', 'EXPIRE'],
     events,
-    scheme: { madeUp: 'AB'.repeat(32), sign: (json, secret) => ({ json: withSignatures(json, secret), headers: {} }) },
+    scheme: {
+      testSecret: 'AB'.repeat(32),
+      sign: (json, secret) => ({ json: withSignatures(json, secret), headers: {} }),
+    },
   },
-  words: {
+  nonSuccessStatuses: {
     failed: { '/resultCode': ['Refused'] },
     pending: { '/resultCode': ['Received', 'RedirectShopper'], '/status': ['received'] },
   },

@@ -2,7 +2,7 @@
  * Checks of the limits that providers document for their requests. Each returns what is wrong, or undefined. A preset turns the
  * first such violation into its own error response, which comes before the key is looked up.
  */
-import { asText, fieldOf, isObject } from '../../../io/values.ts';
+import { asText, isObject, valueAtDottedName } from '../../../io/values.ts';
 
 export interface LimitViolation {
   /** The field, as a path such as `amount.value`, or the header. */
@@ -11,15 +11,15 @@ export interface LimitViolation {
   readonly message: string;
 }
 
-export function tooLong(field: string, value: unknown, maxLength: number): LimitViolation | undefined {
+export function lengthViolation(field: string, value: unknown, maxLength: number): LimitViolation | undefined {
   const { length } = [...(asText(value) ?? '')];
   if (length <= maxLength) return undefined;
   return { field, rule: 'length', message: `${field} has ${length} characters, and may have ${maxLength}` };
 }
 
 /** Checks that an amount, which is in the smallest unit of its currency, is an integer of at least `least`. A missing field passes. */
-export function noInteger(fields: unknown, field: string, least?: number): LimitViolation | undefined {
-  const text = asText(fieldOf(fields, field));
+export function integerViolation(fields: unknown, field: string, least?: number): LimitViolation | undefined {
+  const text = asText(valueAtDottedName(fields, field));
   if (text === undefined || (/^-?\d+$/.test(text) && Number(text) >= (least ?? -Infinity))) return undefined;
   const range = least === undefined ? '' : ` from ${least}`;
   return { field, rule: 'integer', message: `${field} is "${text}", and must be an integer${range}` };
@@ -32,8 +32,8 @@ export interface MetadataLimits {
   readonly value: number;
 }
 
-export function tooMuchMetadata(fields: unknown, field: string, limits: MetadataLimits): LimitViolation | undefined {
-  const metadata = fieldOf(fields, field);
+export function metadataViolation(fields: unknown, field: string, limits: MetadataLimits): LimitViolation | undefined {
+  const metadata = valueAtDottedName(fields, field);
   const entries = Object.entries(isObject(metadata) ? metadata : {});
   if (entries.length > limits.entries)
     return {
@@ -43,8 +43,8 @@ export function tooMuchMetadata(fields: unknown, field: string, limits: Metadata
     };
   const tooLongPart = entries
     .flatMap(([name, value]) => [
-      tooLong(`a name in ${field}`, name, limits.name),
-      tooLong(`${field}.${name}`, value, limits.value),
+      lengthViolation(`a name in ${field}`, name, limits.name),
+      lengthViolation(`${field}.${name}`, value, limits.value),
     ])
     .find(Boolean);
   return tooLongPart && { ...tooLongPart, field, rule: 'metadata' };

@@ -2,13 +2,13 @@
  * Builds the error responses of the PayPal mock, for `paypal.ts`. `failure` renders a failure that the shared model has decided, and `invalid` checks PayPal's
  * documented limits first. Each error has an `issue`, which is PayPal's name for what is wrong.
  */
-import { asText, fieldOf } from '../../../io/values.ts';
+import { asText, valueAtDottedName } from '../../../io/values.ts';
 import type { ProviderFailure } from '../../events/events.ts';
 import { isOtherCurrency } from '../../events/money.ts';
 import type { MockCall, MockReply } from '../request.ts';
 import type { Resource } from '../resource.ts';
-import { tooLong } from './limits.ts';
-import { hasAuthorizeIntent, isAt, MONEY, moneyOf, ORDERS, unitOf } from './paypal-objects.ts';
+import { lengthViolation } from './limits.ts';
+import { hasAuthorizeIntent, isRouteBelow, MONEY, moneyOf, ORDERS, purchaseUnitOf } from './paypal-objects.ts';
 
 /** Whether the request captures an order whose intent is AUTHORIZE, or authorizes one whose intent is CAPTURE. */
 export const isAgainstIntent = ({ route }: MockCall, resource: Resource): boolean =>
@@ -75,17 +75,19 @@ function amountIssue(value: string, currency: string): string | undefined {
 }
 
 export function invalid(call: MockCall, key: string | null): MockReply | undefined {
-  const unit = unitOf(call.fields) ?? call.fields;
+  const unit = purchaseUnitOf(call.fields) ?? call.fields;
   const refusal = (status: 400 | 422, issue: string, message: string): MockReply => ({
     ...errorOf(status, status === 400 ? 'INVALID_REQUEST' : 'UNPROCESSABLE_ENTITY', issue, message),
-    gist: message,
+    summaryForReport: message,
   });
   const long = [
-    isAt(call, ORDERS) ? tooLong('PayPal-Request-Id', key, MAX_KEY_LENGTH) : undefined,
-    ...Object.entries(MAX_LENGTHS).map(([name, maxLength]) => tooLong(name, fieldOf(unit, name), maxLength)),
+    isRouteBelow(call, ORDERS) ? lengthViolation('PayPal-Request-Id', key, MAX_KEY_LENGTH) : undefined,
+    ...Object.entries(MAX_LENGTHS).map(([name, maxLength]) =>
+      lengthViolation(name, valueAtDottedName(unit, name), maxLength),
+    ),
   ].find(Boolean);
   if (long !== undefined) return refusal(400, 'INVALID_STRING_LENGTH', long.message);
-  const [value, currency = ''] = [MONEY.amount, MONEY.currency].map((name) => asText(fieldOf(unit, name)));
+  const [value, currency = ''] = [MONEY.amount, MONEY.currency].map((name) => asText(valueAtDottedName(unit, name)));
   if (value === undefined) return undefined;
   if (!/^-?(\d+|\d*\.\d+)$/.test(value))
     return refusal(400, 'INVALID_PARAMETER_SYNTAX', `the amount "${value}" is no decimal number`);

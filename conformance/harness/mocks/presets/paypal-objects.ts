@@ -14,11 +14,11 @@
  * | `expired`, with the intent CAPTURE | VOIDED | | |
  */
 import { isoTime } from '../../../io/clock.ts';
-import { asText, fieldOf } from '../../../io/values.ts';
+import { asText, valueAtDottedName } from '../../../io/values.ts';
 import { type Money, moneyIn } from '../../events/money.ts';
 import { extraFieldsOf } from '../dialect.ts';
 import type { MockCall } from '../request.ts';
-import { type Refund, type Resource, refundedOf } from '../resource.ts';
+import { type Refund, type Resource, refundedAmountOf } from '../resource.ts';
 
 export const ORDERS = '/v2/checkout/orders';
 export const AUTHORIZATIONS = '/v2/payments/authorizations';
@@ -26,9 +26,9 @@ export const CAPTURES = '/v2/payments/captures';
 export const REFUNDS = '/v2/payments/refunds';
 
 export const MONEY = { amount: 'amount.value', currency: 'amount.currency_code' };
-export const isAt = ({ route }: MockCall, path: string): boolean => route.path.startsWith(path);
-export const unitOf = (value: unknown): unknown => fieldOf(value, 'purchase_units.0');
-export const moneyOf = (value: unknown): Money => moneyIn(unitOf(value) ?? value, MONEY);
+export const isRouteBelow = ({ route }: MockCall, path: string): boolean => route.path.startsWith(path);
+export const purchaseUnitOf = (value: unknown): unknown => valueAtDottedName(value, 'purchase_units.0');
+export const moneyOf = (value: unknown): Money => moneyIn(purchaseUnitOf(value) ?? value, MONEY);
 
 /**
  * Turns an id of the ledger into one like PayPal's, which has only capitals and digits. With `n` for the run's nonce:
@@ -48,14 +48,14 @@ export const aliasOf = ({ id }: Resource, kind: 'auth' | 'capture'): string =>
 /** For the rest that a partial capture has left on hold, returns the original payment. */
 const wholeOf = (resource: Resource): Resource => resource.restOf?.whole ?? resource;
 /** A payment, and what each of its partial captures has left. */
-export const partsOf = (resource: Resource): readonly Resource[] =>
-  resource.rest === undefined ? [resource] : [resource, ...partsOf(resource.rest)];
+export const withUncapturedRests = (resource: Resource): readonly Resource[] =>
+  resource.rest === undefined ? [resource] : [resource, ...withUncapturedRests(resource.rest)];
 
 const MAX_DECIMALS = 8;
 
 /** Returns the fields that an authorization, a capture and a refund have in common. An amount has as many decimals as the order's. */
 function commonFields(resource: Resource, id: string, status: string, amount = resource.money.amount ?? 0): object {
-  const field = (name: string) => asText(fieldOf(unitOf(resource.fields), name));
+  const field = (name: string) => asText(valueAtDottedName(purchaseUnitOf(resource.fields), name));
   const decimalsOfOrder = field(MONEY.amount)?.split('.')[1] ?? '';
   const value = amount.toFixed(Math.min(decimalsOfOrder.length, MAX_DECIMALS));
   const own = { custom_id: field('custom_id'), invoice_id: field('invoice_id') };
@@ -90,13 +90,13 @@ function authorizationStatusOf({ state, substate, wasApplied, restOf }: Resource
 /** After partial captures, the status of an authorization is that of its last rest. */
 export function authorization(resource: Resource): object {
   const whole = wholeOf(resource);
-  return commonFields(whole, aliasOf(whole, 'auth'), authorizationStatusOf(partsOf(whole).at(-1) ?? whole));
+  return commonFields(whole, aliasOf(whole, 'auth'), authorizationStatusOf(withUncapturedRests(whole).at(-1) ?? whole));
 }
 
 function captureStatusOf(resource: Resource): string {
   if (!resource.wasApplied) return resource.substate === 'failed' ? 'DECLINED' : 'PENDING';
   if (resource.state === 'reverted') return 'REFUNDED';
-  return refundedOf(resource) > 0 ? 'PARTIALLY_REFUNDED' : 'COMPLETED';
+  return refundedAmountOf(resource) > 0 ? 'PARTIALLY_REFUNDED' : 'COMPLETED';
 }
 
 export const capture = (resource: Resource): object =>
@@ -128,7 +128,7 @@ const BUYER = {
 };
 const BUYER_ID = 'MADEUPBUYER23';
 
-const hasWallet = ({ fields }: Resource): boolean => fieldOf(fields, 'payment_source.paypal') !== undefined;
+const hasWallet = ({ fields }: Resource): boolean => valueAtDottedName(fields, 'payment_source.paypal') !== undefined;
 
 function orderStatusOf(resource: Resource, isApproved: boolean): string {
   if (hasPaymentAttempt(resource)) return 'COMPLETED';
@@ -148,14 +148,14 @@ export function order(call: MockCall, resource: Resource, isApproved = call.id !
   };
   const status = orderStatusOf(resource, isApproved);
   const hasCaptures = resource.wasApplied || !hasAuthorizeIntent(resource);
-  const captured = partsOf(resource).filter((each) => each === resource || each.wasApplied);
+  const captured = withUncapturedRests(resource).filter((each) => each === resource || each.wasApplied);
   const payments = {
     ...(hasAuthorizeIntent(resource) && { authorizations: [authorization(resource)] }),
     ...(hasCaptures && { captures: captured.map(capture) }),
   };
   const unit = {
     reference_id: 'default',
-    ...(unitOf(resource.fields) as object),
+    ...(purchaseUnitOf(resource.fields) as object),
     ...(hasPaymentAttempt(resource) ? { payments } : {}),
   };
   const links = [
@@ -179,7 +179,7 @@ export function order(call: MockCall, resource: Resource, isApproved = call.id !
 
 export function object(call: MockCall, resource: Resource): object {
   const { verb } = call.route;
-  if (isAt(call, ORDERS)) return order(call, resource);
-  if (verb === 'undo' || isAt(call, REFUNDS)) return refund(resource, refundMeantBy(call, resource));
-  return verb === 'commit' || isAt(call, CAPTURES) ? capture(resource) : authorization(resource);
+  if (isRouteBelow(call, ORDERS)) return order(call, resource);
+  if (verb === 'undo' || isRouteBelow(call, REFUNDS)) return refund(resource, refundMeantBy(call, resource));
+  return verb === 'commit' || isRouteBelow(call, CAPTURES) ? capture(resource) : authorization(resource);
 }

@@ -6,9 +6,9 @@
  * `paypal-objects.ts` renders the objects, and `paypal-errors.ts` the errors.
  */
 import { isoTime } from '../../../io/clock.ts';
-import { asText, fieldOf } from '../../../io/values.ts';
+import { asText, valueAtDottedName } from '../../../io/values.ts';
 import { isReverting, routeFrom } from '../../effects-file/spec.ts';
-import { type Dialect, type Observed, PLAIN } from '../dialect.ts';
+import { type Dialect, PLAIN_DIALECT, type SandboxObservation } from '../dialect.ts';
 import type { Ledger, LedgerEvent } from '../ledger.ts';
 import type { MockCall, MockReply } from '../request.ts';
 import type { Resource } from '../resource.ts';
@@ -22,25 +22,25 @@ import {
   capture,
   formatId,
   hasPaymentAttempt,
-  isAt,
+  isRouteBelow,
   MONEY,
   moneyOf,
   ORDERS,
   object,
   order,
-  partsOf,
+  purchaseUnitOf,
   REFUNDS,
   refund,
-  unitOf,
+  withUncapturedRests,
 } from './paypal-objects.ts';
 import type { Preset } from './preset.ts';
 
 /** Returns the ids by which a request at this path can name the payment. */
 function idsAt(call: MockCall, resource: Resource): readonly string[] {
-  if (isAt(call, ORDERS)) return [resource.id];
-  if (isAt(call, REFUNDS)) return resource.refunds.map(({ id }) => id);
+  if (isRouteBelow(call, ORDERS)) return [resource.id];
+  if (isRouteBelow(call, REFUNDS)) return resource.refunds.map(({ id }) => id);
   return hasPaymentAttempt(resource)
-    ? [aliasOf(resource, isAt(call, CAPTURES) ? 'capture' : 'auth'), ...resource.aliases]
+    ? [aliasOf(resource, isRouteBelow(call, CAPTURES) ? 'capture' : 'auth'), ...resource.aliases]
     : [];
 }
 
@@ -48,16 +48,16 @@ function idsAt(call: MockCall, resource: Resource): readonly string[] {
 function target(call: MockCall, ledger: Ledger): Resource | undefined {
   const isNamed = (resource: Resource) => idsAt(call, resource).includes(call.id ?? '');
   const payments = ledger.of(call);
-  if (!isAt(call, AUTHORIZATIONS)) return payments.flatMap(partsOf).find(isNamed);
+  if (!isRouteBelow(call, AUTHORIZATIONS)) return payments.flatMap(withUncapturedRests).find(isNamed);
   const whole = payments.find(isNamed);
-  return whole && partsOf(whole).at(-1);
+  return whole && withUncapturedRests(whole).at(-1);
 }
 
 /** An order that comes with a card or a stored token needs no buyer, and is carried out at once. */
 function initialState(call: MockCall, fields: Resource['fields']): Resource['state'] {
   if (call.route.path !== ORDERS) return call.route.path.endsWith('/authorize') ? 'held' : 'applied';
   const isDirect = ['card.number', 'card.vault_id', 'paypal.vault_id', 'token'].some((name) =>
-    fieldOf(fields.payment_source, name),
+    valueAtDottedName(fields.payment_source, name),
   );
   return !isDirect ? 'created' : fields.intent === 'AUTHORIZE' ? 'held' : 'applied';
 }
@@ -72,15 +72,17 @@ function stateOfStatus(status: string): Resource['state'] {
  * Reads a response of PayPal's sandbox. For an order, its first capture counts, or else its first authorization. For a refund or a void,
  * the state `created` says that it has had no effect, and undefined that it has gone as the route intends.
  */
-function readResponse(call: MockCall, { json }: MockReply): Observed {
-  const payments = ['captures', 'authorizations'].map((name) => fieldOf(unitOf(json), `payments.${name}.0`));
-  const paid = isAt(call, ORDERS) ? (payments[0] ?? payments[1]) : json;
-  const status = asText(fieldOf(paid, 'status')) ?? '';
+function readResponse(call: MockCall, { json }: MockReply): SandboxObservation {
+  const payments = ['captures', 'authorizations'].map((name) =>
+    valueAtDottedName(purchaseUnitOf(json), `payments.${name}.0`),
+  );
+  const paid = isRouteBelow(call, ORDERS) ? (payments[0] ?? payments[1]) : json;
+  const status = asText(valueAtDottedName(paid, 'status')) ?? '';
   const observed = {
     ...moneyOf(paid),
-    aliases: [...payments, paid].flatMap((each) => asText(fieldOf(each, 'id')) ?? []),
+    aliases: [...payments, paid].flatMap((each) => asText(valueAtDottedName(each, 'id')) ?? []),
   };
-  if (isReverting(call.route.verb) || isAt(call, REFUNDS))
+  if (isReverting(call.route.verb) || isRouteBelow(call, REFUNDS))
     return { ...observed, aliases: [], state: /^(FAILED|CANCELLED)$/.test(status) ? 'created' : undefined };
   return { ...observed, state: stateOfStatus(status) };
 }
@@ -88,20 +90,20 @@ function readResponse(call: MockCall, { json }: MockReply): Observed {
 function successStatus(call: MockCall, isReplay: boolean): number | undefined {
   if (call.route.verb === 'abort')
     return String(call.request.raw.headers.prefer).includes('representation') ? 200 : 204;
-  return isReplay && isAt(call, ORDERS) ? 200 : undefined;
+  return isReplay && isRouteBelow(call, ORDERS) ? 200 : undefined;
 }
 
 const DIALECT: Dialect = {
-  ...PLAIN,
+  ...PLAIN_DIALECT,
   acceptsRepeats: false,
   replaysLatest: true,
   idPrefix: () => 'order',
   formatId,
   unsupportedFeature: ({ fields }) =>
-    fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units',
+    valueAtDottedName(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units',
   target,
   invalid,
-  keepsRest: ({ fields }) => fields.final_capture !== true,
+  keepsUncapturedOnHold: ({ fields }) => fields.final_capture !== true,
   money: ({ fields }) => moneyOf(fields),
   initialState,
   mayDecline: (call) => initialState(call, call.fields) !== 'created',
@@ -180,7 +182,7 @@ export const PAYPAL: Preset = {
       return [{ type, json: { id: newId(), ...about, resource: render?.(resource) } }];
     },
     scheme: {
-      madeUp: 'MADEUPWEBHOOKID',
+      testSecret: 'MADEUPWEBHOOKID',
       sign(json, secret, seconds) {
         const time = isoTime(seconds);
         const headers = {
@@ -194,7 +196,7 @@ export const PAYPAL: Preset = {
       },
     },
   },
-  words: {
+  nonSuccessStatuses: {
     failed: {},
     pending: {
       '/status': ['PENDING', 'PAYER_ACTION_REQUIRED'],

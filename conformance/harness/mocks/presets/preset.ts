@@ -4,7 +4,7 @@ import type { EffectSpec, RouteSpec } from '../../effects-file/spec.ts';
 import type { Dialect } from '../dialect.ts';
 import type { LedgerEvent } from '../ledger.ts';
 import type { RawRequest } from '../request.ts';
-import type { Scheme } from '../signatures.ts';
+import type { SignatureScheme } from '../signatures.ts';
 
 export interface Preset {
   /** Where its requests have their idempotency key. */
@@ -16,10 +16,10 @@ export interface Preset {
    * The routes of each kind of effect. An effect whose creating request goes to the `path` of a kind gets its routes, and one
    * that names no such request is of the first kind. The command `finality learn` gives an effect the `name` of the first kind.
    */
-  readonly kinds: readonly [Kind, ...Kind[]];
+  readonly kinds: readonly [PresetEffectKind, ...PresetEffectKind[]];
   readonly webhooks: Webhooks;
   /** The status values in its 2xx responses that mean no success, by their JSON pointer. */
-  readonly words: Readonly<Record<'failed' | 'pending', Readonly<Record<string, string[]>>>>;
+  readonly nonSuccessStatuses: Readonly<Record<'failed' | 'pending', Readonly<Record<string, string[]>>>>;
   /** A request that has such a key moves real money, and is never forwarded. */
   readonly liveKey?: RegExp;
   /** Matches the hosts that move real money, for a provider whose live keys look like its test keys. */
@@ -42,10 +42,10 @@ export interface Webhooks {
   /** Those of the types that are sent only if the file lists them, because a handler that gets them may move money. */
   readonly onlyIfListed?: readonly string[];
   events(event: LedgerEvent, newId: () => string): readonly WebhookEvent[];
-  readonly scheme: Scheme;
+  readonly scheme: SignatureScheme;
 }
 
-export interface Kind {
+export interface PresetEffectKind {
   readonly name: string;
   readonly path: string;
   readonly routes: readonly RouteSpec[];

@@ -3,7 +3,7 @@
  * example, a capture (`committed`) sends `charge.captured` and then `payment_intent.succeeded`.
  */
 import type { LedgerEvent } from '../ledger.ts';
-import { hmac, MADE_UP } from '../signatures.ts';
+import { hmac, TEST_WEBHOOK_SECRET } from '../signatures.ts';
 import type { Webhooks } from './preset.ts';
 import {
   charge,
@@ -80,7 +80,7 @@ export const STRIPE_WEBHOOKS: Webhooks = {
           ];
     }),
   scheme: {
-    madeUp: MADE_UP,
+    testSecret: TEST_WEBHOOK_SECRET,
     sign: (json, secret, time) => ({
       json,
       headers: { 'stripe-signature': `t=${time},v1=${hmac(secret, `${time}.${JSON.stringify(json)}`, 'hex')}` },

@@ -1,7 +1,7 @@
 /**
  * Implements the filters, the search language and the paging of Stripe's lists, for `list` in `stripe.ts`. They work on the objects as the mock renders them.
  */
-import { asText, fieldOf, leavesOf } from '../../../io/values.ts';
+import { asText, leavesOf, valueAtDottedName } from '../../../io/values.ts';
 import type { MockCall } from '../request.ts';
 import { CHARGES, INTENTS, REFUNDS, SESSIONS, type StripeObject } from './stripe-objects.ts';
 
@@ -25,7 +25,7 @@ const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')
 function clauseOf([, , minus, name = '', member, sign = '', written = '']: RegExpMatchArray): Test {
   const wanted = unquoted(written).toLowerCase();
   return (object) => {
-    const whole = fieldOf(object, name);
+    const whole = valueAtDottedName(object, name);
     const value = member === undefined ? whole : leavesOf(whole).find(([key]) => key === unquoted(member))?.[1];
     const is = asText(value)?.toLowerCase();
     const fits =
@@ -41,7 +41,7 @@ function clauseOf([, , minus, name = '', member, sign = '', written = '']: RegEx
  * Compiles a search such as `metadata['order']:'7' AND -status:'canceled'` into a predicate. Returns undefined for a query that Stripe refuses: one with other
  * text, or with both AND and OR.
  */
-export function searchFor(query: string): Test | undefined {
+export function compileSearchQuery(query: string): Test | undefined {
   const clauses = [...query.matchAll(CLAUSE)];
   const joins = new Set(clauses.slice(1).map(([, join = 'and']) => join.toLowerCase()));
   if (clauses.length === 0 || joins.size > 1 || clauses.map(([text]) => text).join('') !== query.trimEnd())
@@ -72,7 +72,7 @@ export const filterOf =
     leavesOf(fields).every(([name, wanted]) => {
       const compare = COMPARISONS[OPERATORS[name.replace(/^created\./, '')] ?? ''];
       if (compare !== undefined) return compare(Number(object.created), Number(wanted));
-      const is = fieldOf(object, name);
+      const is = valueAtDottedName(object, name);
       return PAGING.test(name) || is === undefined || asText(is) === asText(wanted);
     });
 

@@ -2,10 +2,17 @@
  * Stripe's objects, as much of them as clients act on. One payment of the ledger is a payment intent, its charge, its
  * refunds and perhaps a Checkout session, whose ids differ in their prefix.
  */
-import { asText, fieldOf, isObject } from '../../../io/values.ts';
+import { asText, isObject, valueAtDottedName } from '../../../io/values.ts';
 import { extraFieldsOf } from '../dialect.ts';
 import type { MockCall } from '../request.ts';
-import { aliasOf, isLive, leftOf, type Refund, type Resource, refundedOf } from '../resource.ts';
+import {
+  isHeldOrApplied,
+  type Refund,
+  type Resource,
+  refundedAmountOf,
+  relatedObjectIdOf,
+  remainingAmountOf,
+} from '../resource.ts';
 
 export const INTENTS = '/v1/payment_intents';
 export const CHARGES = '/v1/charges';
@@ -25,7 +32,7 @@ export const wasCreatedAt = ({ call }: Resource, path: string): boolean => call.
 const hasTried = (resource: Resource): boolean =>
   resource.wasApplied ||
   resource.taken !== undefined ||
-  isLive(resource) ||
+  isHeldOrApplied(resource) ||
   resource.substate === 'failed' ||
   resource.substate === 'pending';
 
@@ -89,7 +96,7 @@ function statusOf({ state, wasApplied, substate }: Resource): string {
 }
 
 export function intent(resource: Resource): StripeObject {
-  const [status, id] = [statusOf(resource), aliasOf(resource, 'pi')];
+  const [status, id] = [statusOf(resource), relatedObjectIdOf(resource, 'pi')];
   return {
     capture_method: 'automatic',
     ...commonFields(resource, sentForPayment(resource)),
@@ -97,12 +104,12 @@ export function intent(resource: Resource): StripeObject {
     object: 'payment_intent',
     status,
     amount: resource.money.amount ?? 0,
-    amount_capturable: resource.state === 'held' ? (leftOf(resource) ?? 0) : 0,
+    amount_capturable: resource.state === 'held' ? (remainingAmountOf(resource) ?? 0) : 0,
     amount_received: resource.wasApplied ? (resource.taken ?? 0) : 0,
     cancellation_reason: resource.substate === 'expired' ? 'expired' : null,
     client_secret: `${id}_secret`,
     last_payment_error: resource.substate === 'failed' ? DECLINE : null,
-    latest_charge: hasCharge(resource) ? aliasOf(resource, 'ch') : null,
+    latest_charge: hasCharge(resource) ? relatedObjectIdOf(resource, 'ch') : null,
     next_action: status === 'requires_action' ? { type: 'use_stripe_sdk', use_stripe_sdk: {} } : null,
     ...extraFieldsOf(resource.call, resource, status),
   };
@@ -117,16 +124,16 @@ export function charge(resource: Resource): StripeObject {
   const status = resource.state !== 'created' ? 'succeeded' : resource.substate === 'failed' ? 'failed' : 'pending';
   return {
     ...commonFields(resource, sentForPayment(resource)),
-    id: aliasOf(resource, 'ch'),
+    id: relatedObjectIdOf(resource, 'ch'),
     object: 'charge',
     status,
     amount: resource.money.amount ?? 0,
     amount_captured: resource.wasApplied ? (resource.taken ?? 0) : 0,
-    amount_refunded: isRefundable ? refundedOf(resource) : 0,
+    amount_refunded: isRefundable ? refundedAmountOf(resource) : 0,
     captured: resource.wasApplied,
     failure_code: status === 'failed' ? DECLINE.code : null,
     paid: status === 'succeeded',
-    payment_intent: hasIntent(resource) ? aliasOf(resource, 'pi') : null,
+    payment_intent: hasIntent(resource) ? relatedObjectIdOf(resource, 'pi') : null,
     refunded: isRefundable && resource.state === 'reverted',
   };
 }
@@ -137,11 +144,11 @@ export function refund(resource: Resource, { id, amount = 0, state, call: { fiel
     object: 'refund',
     status: state,
     amount,
-    charge: aliasOf(resource, 'ch'),
+    charge: relatedObjectIdOf(resource, 'ch'),
     created: resource.created,
     currency: resource.money.currency?.toLowerCase(),
     metadata: typed(fields.metadata, 'metadata'),
-    payment_intent: hasIntent(resource) ? aliasOf(resource, 'pi') : null,
+    payment_intent: hasIntent(resource) ? relatedObjectIdOf(resource, 'pi') : null,
     reason: fields.reason ?? null,
   };
 }
@@ -158,12 +165,12 @@ function customerDetails({ fields }: Resource): StripeObject {
 }
 
 export function session(resource: Resource): StripeObject {
-  const id = aliasOf(resource, 'cs');
+  const id = relatedObjectIdOf(resource, 'cs');
   const status = hasTried(resource) ? 'complete' : resource.state === 'reverted' ? 'expired' : 'open';
   return {
     mode: 'payment',
     client_reference_id: null,
-    expires_at: resource.pageEnd,
+    expires_at: resource.pageExpiresAt,
     ...commonFields(resource, resource.fields),
     id,
     object: 'checkout.session',
@@ -171,7 +178,7 @@ export function session(resource: Resource): StripeObject {
     amount_subtotal: resource.money.amount ?? null,
     amount_total: resource.money.amount ?? null,
     customer_details: status === 'complete' ? customerDetails(resource) : null,
-    payment_intent: hasIntent(resource) ? aliasOf(resource, 'pi') : null,
+    payment_intent: hasIntent(resource) ? relatedObjectIdOf(resource, 'pi') : null,
     payment_status: resource.wasApplied ? 'paid' : 'unpaid',
     url: status === 'open' ? `https://checkout.stripe.test/c/pay/${id}` : null,
   };
@@ -197,12 +204,12 @@ const listOf = (data: readonly StripeObject[]): StripeObject => ({ object: 'list
 export function lineItems(resource: Resource): StripeObject {
   const currency = resource.money.currency?.toLowerCase() ?? 'usd';
   const items = itemsOf(resource.fields.line_items).map((item, index) => {
-    const idOf = (prefix: string) => `${aliasOf(resource, prefix)}_${index + 1}`;
-    const unit_amount = Number(fieldOf(item, 'price_data.unit_amount') ?? 0);
-    const quantity = Number(fieldOf(item, 'quantity') ?? 1);
+    const idOf = (prefix: string) => `${relatedObjectIdOf(resource, prefix)}_${index + 1}`;
+    const unit_amount = Number(valueAtDottedName(item, 'price_data.unit_amount') ?? 0);
+    const quantity = Number(valueAtDottedName(item, 'quantity') ?? 1);
     const [id, product] = [
-      fieldOf(item, 'price') ?? idOf('price'),
-      fieldOf(item, 'price_data.product') ?? idOf('prod'),
+      valueAtDottedName(item, 'price') ?? idOf('price'),
+      valueAtDottedName(item, 'price_data.product') ?? idOf('prod'),
     ];
     const total = unit_amount * quantity;
     return {
@@ -213,7 +220,7 @@ export function lineItems(resource: Resource): StripeObject {
       amount_tax: 0,
       amount_total: total,
       currency,
-      description: fieldOf(item, 'price_data.product_data.name') ?? product,
+      description: valueAtDottedName(item, 'price_data.product_data.name') ?? product,
       price: { id, object: 'price', currency, metadata: {}, product, unit_amount },
       quantity,
     };
@@ -238,7 +245,7 @@ const EXPANDABLE = new Map<string, (resource: Resource) => StripeObject>([
 export function expanded(object: StripeObject, resource: Resource, paths: readonly string[]): StripeObject {
   const members = [...EXPANDABLE].flatMap(([name, render]) => {
     const own = paths.filter((path) => path === name || path.startsWith(`${name}.`));
-    const isThere = object.object === INCLUDED_IN[name] || typeof fieldOf(object, name) === 'string';
+    const isThere = object.object === INCLUDED_IN[name] || typeof valueAtDottedName(object, name) === 'string';
     const inner = own.map((path) => path.slice(name.length + 1));
     return own.length > 0 && isThere ? [[name, expanded(render(resource), resource, inner)]] : [];
   });

@@ -3,18 +3,18 @@
  * 23.4.0, whose types and comments are generated from Stripe's OpenAPI specification v2608 (API 2026-12-16.endive).
  */
 
-import { asText, fieldOf } from '../../../io/values.ts';
+import { asText, valueAtDottedName } from '../../../io/values.ts';
 import { isReverting, type RouteSpec, routeFrom } from '../../effects-file/spec.ts';
 import type { ProviderFailure } from '../../events/events.ts';
-import { amountFrom, type Money, sumOf } from '../../events/money.ts';
-import type { Dialect, Observed } from '../dialect.ts';
+import { amountFrom, type Money, sumOfAmounts } from '../../events/money.ts';
+import type { Dialect, SandboxObservation } from '../dialect.ts';
 import type { Ledger } from '../ledger.ts';
 import type { MockCall, MockReply } from '../request.ts';
-import { aliasOf, type Resource } from '../resource.ts';
+import { type Resource, relatedObjectIdOf } from '../resource.ts';
 import type { Preset } from './preset.ts';
 import { STRIPE_WEBHOOKS } from './stripe-events.ts';
 import { invalid } from './stripe-limits.ts';
-import { filterOf, pageOf, searchFor, unknownFilterIn } from './stripe-lists.ts';
+import { compileSearchQuery, filterOf, pageOf, unknownFilterIn } from './stripe-lists.ts';
 import {
   CHARGES,
   charge,
@@ -113,10 +113,16 @@ function money(call: MockCall): Money {
   if (call.route.path !== SESSIONS)
     return { amount: amountFrom(fields.amount_to_capture ?? fields.amount), currency: asText(fields.currency) };
   const items = itemsOf(fields.line_items);
-  const total = sumOf(
-    items.map((item) => Number(fieldOf(item, 'price_data.unit_amount')) * Number(fieldOf(item, 'quantity') ?? 1)),
+  const total = sumOfAmounts(
+    items.map(
+      (item) =>
+        Number(valueAtDottedName(item, 'price_data.unit_amount')) * Number(valueAtDottedName(item, 'quantity') ?? 1),
+    ),
   );
-  return { amount: total || undefined, currency: asText(fields.currency ?? fieldOf(items[0], 'price_data.currency')) };
+  return {
+    amount: total || undefined,
+    currency: asText(fields.currency ?? valueAtDottedName(items[0], 'price_data.currency')),
+  };
 }
 
 function initialState(call: MockCall, fields: Resource['fields']): Resource['state'] {
@@ -125,7 +131,7 @@ function initialState(call: MockCall, fields: Resource['fields']): Resource['sta
   const isConfirmed =
     call.id !== undefined || isTrue(fields.confirm) || isAt(call, SESSIONS) || call.effect.customer === true;
   if (!isConfirmed) return 'created';
-  return (fields.capture_method ?? fieldOf(fields, 'payment_intent_data.capture_method')) === 'manual'
+  return (fields.capture_method ?? valueAtDottedName(fields, 'payment_intent_data.capture_method')) === 'manual'
     ? 'held'
     : 'applied';
 }
@@ -151,7 +157,7 @@ function list(call: MockCall, ledger: Ledger): MockReply {
   const isSearch = route.path.endsWith('/search');
   const param = unknownFilterIn(call);
   if (param !== undefined) return errorOf(400, 'invalid_request_error', 'parameter_unknown', { param });
-  const test = isSearch ? searchFor(asText(fields.query) ?? '') : filterOf(call);
+  const test = isSearch ? compileSearchQuery(asText(fields.query) ?? '') : filterOf(call);
   if (test === undefined) return errorOf(400, 'invalid_request_error', 'parameter_invalid', { param: 'query' });
   const all = ledger
     .listable(call)
@@ -200,7 +206,7 @@ function failure(kind: ProviderFailure, call: MockCall, resource?: Resource): Mo
   if (resource === undefined || !isPayment(call)) return errorOf(status, type, defaultCode, decline);
   return errorOf(status, type, (kind === 'wrong_state' ? stateCode(call, resource) : undefined) ?? defaultCode, {
     ...decline,
-    ...(kind === 'declined' ? { charge: aliasOf(resource, 'ch') } : {}),
+    ...(kind === 'declined' ? { charge: relatedObjectIdOf(resource, 'ch') } : {}),
     ...(hasIntent(resource) ? { payment_intent: intent(resource) } : {}),
   });
 }
@@ -216,19 +222,19 @@ const STATE_OF_STATUS = new Map<unknown, Resource['state']>([
 const REFUND_NOT_MADE = ['failed', 'canceled', 'requires_action'];
 
 /** Reads a sandbox's response. `created` means that the request has had no effect, and undefined that it has done what it asks for. */
-function stateInResponse(call: MockCall, json: unknown): Observed['state'] {
-  const status = fieldOf(json, 'status');
-  const isRefund = fieldOf(json, 'object') === 'refund' || isAt(call, REFUNDS);
+function stateInResponse(call: MockCall, json: unknown): SandboxObservation['state'] {
+  const status = valueAtDottedName(json, 'status');
+  const isRefund = valueAtDottedName(json, 'object') === 'refund' || isAt(call, REFUNDS);
   if (isRefund) return REFUND_NOT_MADE.includes(String(status)) ? 'created' : undefined;
   if (status === undefined || isReverting(call.route.verb) || !isPayment(call)) return undefined;
-  const isPaidSession = fieldOf(json, 'payment_status') === 'paid';
+  const isPaidSession = valueAtDottedName(json, 'payment_status') === 'paid';
   if (isPaidSession) return 'applied';
-  const isUncapturedCharge = status === 'succeeded' && fieldOf(json, 'captured') === false;
+  const isUncapturedCharge = status === 'succeeded' && valueAtDottedName(json, 'captured') === false;
   return isUncapturedCharge ? 'held' : (STATE_OF_STATUS.get(status) ?? 'created');
 }
 
-function readResponse(call: MockCall, { json }: MockReply): Observed {
-  const field = (name: string) => fieldOf(json, name);
+function readResponse(call: MockCall, { json }: MockReply): SandboxObservation {
+  const field = (name: string) => valueAtDottedName(json, name);
   const amount = field('amount_received') || field('amount_captured') || field('amount') || field('amount_total');
   // A related object is given by its id, or as a whole if the request has expanded it.
   const aliases = ['latest_charge', 'payment_intent'].flatMap(
@@ -281,7 +287,7 @@ export const STRIPE: Preset = {
     { name: 'pay', path: INTENTS, routes: INTENT_ROUTES, optionalRoutes: OPTIONAL_ROUTES, defaults: MONEY },
     { name: 'refund', path: REFUNDS, routes: REFUND_ROUTES, defaults: MONEY },
   ],
-  words: { failed: {}, pending: { '/status': ['pending', 'processing', 'requires_action'] } },
+  nonSuccessStatuses: { failed: {}, pending: { '/status': ['pending', 'processing', 'requires_action'] } },
   liveKey: /\b[sr]k_(org_)?live_/,
   // For an effects file without a program: how the suite for hooks reserves (a manual capture of 9 euros), finds, posts and releases a payment.
   hooks: {

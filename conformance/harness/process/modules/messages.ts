@@ -5,7 +5,7 @@
  */
 
 import { deserialize, serialize } from 'node:v8';
-import type { Contact } from '../../../io/socket-watch.ts';
+import type { SocketContact } from '../../../io/socket-watch.ts';
 import type { Thrown } from '../../../io/thrown.ts';
 import type { HooksSetting } from '../../../kit/hooks/instance.ts';
 import type { HookResponse } from '../../../kit/hooks/wire.ts';
@@ -26,7 +26,7 @@ export type ToModule =
 export type FromModule =
   | { readonly type: 'created'; readonly hooks: readonly string[] }
   /** The hooks have written to a new connection. */
-  | { readonly type: 'contact'; readonly contact: Contact }
+  | { readonly type: 'contact'; readonly contact: SocketContact }
   | { readonly type: 'response'; readonly id: number; readonly heard: HookResponse }
   | { readonly type: 'rpc'; readonly message: unknown; readonly exception: Exception | undefined }
   | { readonly type: 'set'; readonly key: string; readonly value: unknown }
@@ -37,11 +37,12 @@ export type FromModule =
   | { readonly type: 'uncaught'; readonly thrown: Thrown };
 
 /** The module may print, so its process sends messages on this descriptor, and not on stdout. */
-export const CHANNEL = 4;
+export const MESSAGE_DESCRIPTOR = 4;
 
 /** Encodes a message by V8's serializer and base64. JSON would not do, since `host.disk` may have maps, dates and big integers. */
-export const lineOf = (message: ToModule | FromModule): string => `${serialize(message).toString('base64')}\n`;
-export const messageIn = <Message>(line: string): Message => deserialize(Buffer.from(line, 'base64'));
+export const encodeModuleMessage = (message: ToModule | FromModule): string =>
+  `${serialize(message).toString('base64')}\n`;
+export const decodeModuleMessage = <Message>(line: string): Message => deserialize(Buffer.from(line, 'base64'));
 
 /** A listener for the chunks of a stream. Half a line, which a killed process may leave, is never delivered. */
 export function messageReader<Message>(deliver: (message: Message) => void): (chunk: Buffer) => void {
@@ -49,6 +50,6 @@ export function messageReader<Message>(deliver: (message: Message) => void): (ch
   return (chunk) => {
     const lines = (rest + chunk.toString('latin1')).split('\n');
     rest = lines.pop() ?? '';
-    for (const line of lines) deliver(messageIn(line));
+    for (const line of lines) deliver(decodeModuleMessage(line));
   };
 }

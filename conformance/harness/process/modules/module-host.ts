@@ -5,23 +5,30 @@
 
 import { writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { moduleAt } from '../../../io/module.ts';
+import { importUserModule } from '../../../io/module.ts';
 import { SocketWatch } from '../../../io/socket-watch.ts';
-import { thrownOf } from '../../../io/thrown.ts';
-import { type CreateHooks, type HooksInstance, hookNamesOf, responseOf } from '../../../kit/hooks/instance.ts';
-import { type CreateTarget, ObjectIncarnation } from '../targets/in-process.ts';
+import { summarizeThrown } from '../../../io/thrown.ts';
+import { type CreateHooks, callHookOfInstance, type HooksInstance, hookNamesOf } from '../../../kit/hooks/instance.ts';
+import { type CreateTarget, InProcessIncarnation } from '../targets/in-process.ts';
 import type { Wire } from '../wire/wire.ts';
-import { CHANNEL, type FromModule, lineOf, messageIn, messageReader, type ToModule } from './messages.ts';
+import {
+  decodeModuleMessage,
+  encodeModuleMessage,
+  type FromModule,
+  MESSAGE_DESCRIPTOR,
+  messageReader,
+  type ToModule,
+} from './messages.ts';
 
 /** The arguments are removed, so that the module does not take them for its own. */
 const [file = '', cacheFolder] = process.argv.splice(2);
 
 /** Sends synchronously, so that a write to `host.disk` has left the process before anything that follows it. */
-const send = (message: FromModule): void => writeFileSync(CHANNEL, lineOf(message));
+const send = (message: FromModule): void => writeFileSync(MESSAGE_DESCRIPTOR, encodeModuleMessage(message));
 
 function canCopy(message: FromModule): boolean {
   try {
-    return isDeepStrictEqual(messageIn(lineOf(message)), message);
+    return isDeepStrictEqual(decodeModuleMessage(encodeModuleMessage(message)), message);
   } catch {
     return false;
   }
@@ -51,7 +58,7 @@ class MirroredDisk extends Map<string, unknown> {
 }
 
 async function loadFactory<Factory>(...names: readonly string[]): Promise<Factory> {
-  const loaded = await moduleAt(file, cacheFolder);
+  const loaded = await importUserModule(file, cacheFolder);
   const factory = names.map((name) => loaded[name]).find((each) => typeof each === 'function');
   if (factory === undefined) throw new Error(`it exports no function ${names[0]}`);
   return factory as Factory;
@@ -72,13 +79,13 @@ async function handleMessage(message: ToModule): Promise<void> {
       return send({ type: 'created', hooks: hookNamesOf(hooks) });
     }
     case 'call': {
-      const response = await watched(() => responseOf(hooks, message.hook, message.call));
+      const response = await watched(() => callHookOfInstance(hooks, message.hook, message.call));
       return send({ type: 'response', id: message.id, heard: response });
     }
     case 'create target': {
       const create: CreateTarget = async (host) =>
         (await loadFactory<CreateTarget>(message.factory, 'default').catch(reportAndExit))(host);
-      const incarnation = new ObjectIncarnation(create, message.dataDir, new MirroredDisk(message.disk));
+      const incarnation = new InProcessIncarnation(create, message.dataDir, new MirroredDisk(message.disk));
       const forward = (rpc: unknown): void => send({ type: 'rpc', message: rpc, exception: incarnation.exception });
       wire = incarnation.connect({ message: forward, trouble: () => {} });
       return;
@@ -89,7 +96,7 @@ async function handleMessage(message: ToModule): Promise<void> {
 }
 
 function reportAndExit(error: unknown): never {
-  send({ type: 'uncaught', thrown: thrownOf(error) });
+  send({ type: 'uncaught', thrown: summarizeThrown(error) });
   process.exit(1);
 }
 

@@ -6,8 +6,8 @@ import { dirname, join, resolve } from 'node:path';
 import { type Launch, Process } from '../../../io/launch/process.ts';
 import { shellWord } from '../../../io/launch/shell.ts';
 import { type Thrown, thrownText } from '../../../io/thrown.ts';
-import { ownScript } from '../targets/own-program.ts';
-import { CHANNEL, type FromModule, lineOf, messageReader, type ToModule } from './messages.ts';
+import { scriptOfPackage } from '../targets/own-program.ts';
+import { encodeModuleMessage, type FromModule, MESSAGE_DESCRIPTOR, messageReader, type ToModule } from './messages.ts';
 
 const FLAG_BEFORE_VALUE = /^(-r|-C|--(import|require|conditions|(experimental-)?loader))$/;
 const SELF_CONTAINED_FLAG =
@@ -35,11 +35,15 @@ export class ModuleProcess {
     launch: Pick<Launch, 'printed' | 'env'> & { readonly dataDir: string },
     receive: (message: FromModule) => void,
   ) {
-    host ??= ownScript('conformance/harness/process/modules/module-host.ts', 'module-host');
+    host ??= scriptOfPackage('conformance/harness/process/modules/module-host.ts', 'module-host');
     const cacheFolder = join(dirname(launch.dataDir), 'compiled');
     const words = [process.execPath, ...loaderFlags(), host, resolve(file), cacheFolder].map(shellWord);
     /** The pipe of stdout becomes the descriptor `MESSAGE_DESCRIPTOR`, and what the module prints goes to stderr. */
-    this.process = new Process({ ...launch, kind: 'peer', command: `${words.join(' ')} ${CHANNEL}>&1 1>&2` });
+    this.process = new Process({
+      ...launch,
+      kind: 'peer',
+      command: `${words.join(' ')} ${MESSAGE_DESCRIPTOR}>&1 1>&2`,
+    });
     const deliver = (message: FromModule): void => {
       if (message.type === 'uncaught') this.uncaught = message.thrown;
       else receive(message);
@@ -52,6 +56,6 @@ export class ModuleProcess {
   }
 
   send(message: ToModule): void {
-    this.process.child.stdin?.write(lineOf(message));
+    this.process.child.stdin?.write(encodeModuleMessage(message));
   }
 }

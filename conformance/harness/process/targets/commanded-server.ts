@@ -15,7 +15,7 @@ import { preciseTime, sleep } from '../../../io/clock.ts';
 import { CouldNotRun, NotJudged } from '../../../io/could-not-run.ts';
 import { type Exit, Process, runScript } from '../../../io/launch/process.ts';
 import { Disk } from '../../../io/power/disk.ts';
-import { KILLING_MS, type ServerCommands } from './http.ts';
+import { KILL_TIMEOUT_MS, type ServerCommands } from './http.ts';
 import { CannotStart, type Server, type ServerNetwork } from './target.ts';
 
 const START_TIMEOUT_MS = 60_000;
@@ -221,7 +221,7 @@ export class CommandedServer implements Server {
     const hasDisconnected = address === null ? Promise.resolve(true) : endOfConnection(address, DISCONNECT_TIMEOUT_MS);
     /** Only the wait matters: once this second connection is through, the first one is open too. */
     if (address !== null) await isListening(address);
-    const code = kill === undefined ? 0 : (await runScript(kill, KILLING_MS)).code;
+    const code = kill === undefined ? 0 : (await runScript(kill, KILL_TIMEOUT_MS)).code;
     /** Without an address only the exit code shows whether anything was killed. It is null if the command has killed its own shell. */
     if (address === null && code !== 0 && code !== null) throw new NotJudged(describeFailure('kill', code));
     /** A start command that stays in the foreground is the server, or its shell. */

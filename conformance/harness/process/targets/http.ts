@@ -5,9 +5,9 @@
  */
 
 import { excerpt } from '../../../../model/excerpt.ts';
-import { jsonIn } from '../../../../model/lenient.ts';
+import { parseJsonOrUndefined } from '../../../../model/lenient.ts';
 import { waitUntil } from '../../../io/clock.ts';
-import { post, reasonOf, respondsAt, UnusableAnswer } from '../../../io/http-request.ts';
+import { httpPostJson, reasonOfFetchError, respondsAt, UnusableAnswer } from '../../../io/http-request.ts';
 import { Process, runScript } from '../../../io/launch/process.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
 import { CannotStart, type EnvironmentVariables, type Incarnation, type Target } from './target.ts';
@@ -44,7 +44,7 @@ export interface HttpCommands extends ServerCommands {
 
 const STARTING_MS = 10_000;
 /** For `--kill-cmd`, and for the server to be gone after it. */
-export const KILLING_MS = 10_000;
+export const KILL_TIMEOUT_MS = 10_000;
 /** The timeout of a GET that checks whether the server is up. Once a server has outlasted `KILL_TIMEOUT_MS`, its later kills wait only this long. */
 const RESPONDING_MS = 1_000;
 /** The timeout of a GET that checks whether the server is gone. */
@@ -108,7 +108,7 @@ class HttpIncarnation implements Incarnation {
     const { id } = message;
     try {
       const progress = (what: string) => void this.soFar.set(id, what);
-      const { status, text } = await post(this.url, message, { signal, progress });
+      const { status, text } = await httpPostJson(this.url, message, { signal, progress });
       const response = messageIn(text);
       /** An ordinary service answers an unknown request with JSON too, but never with the id of the request. */
       const isOtherService = message.method === 'initialize' && response !== undefined && !('id' in response);
@@ -117,7 +117,7 @@ class HttpIncarnation implements Incarnation {
     } catch (error) {
       if (signal.aborted) return;
       const hasResponded = error instanceof UnusableAnswer;
-      const why = hasResponded ? error.message : `${this.url} does not answer: ${reasonOf(error)}`;
+      const why = hasResponded ? error.message : `${this.url} does not answer: ${reasonOfFetchError(error)}`;
       this.listener?.trouble({ kind: 'no answer', id, isThere: hasResponded, why });
     } finally {
       this.soFar.delete(id);
@@ -127,8 +127,8 @@ class HttpIncarnation implements Incarnation {
   /** Requests stay open until the server is dead. It could take a closed request for a caller that has changed its mind. */
   async kill(): Promise<void> {
     if (this.commands.kill !== undefined) {
-      await runScript(this.commands.kill, KILLING_MS);
-      const withinMs = stillRespondAfterKill.has(this.commands) ? RESPONDING_MS : KILLING_MS;
+      await runScript(this.commands.kill, KILL_TIMEOUT_MS);
+      const withinMs = stillRespondAfterKill.has(this.commands) ? RESPONDING_MS : KILL_TIMEOUT_MS;
       if (!(await waitUntil(async () => !(await respondsAt(this.url, QUICK_PROBE_MS)), withinMs)))
         stillRespondAfterKill.add(this.commands);
     }
@@ -148,7 +148,7 @@ class HttpIncarnation implements Incarnation {
 
 /** Parses a response. Any JSON object counts as a message here, and `Peer` checks its fields. */
 function messageIn(text: string): object | undefined {
-  const read = jsonIn(text);
+  const read = parseJsonOrUndefined(text);
   return typeof read === 'object' && read !== null ? read : undefined;
 }
 

@@ -1,10 +1,10 @@
 /** A target in this process: an object that handles methods. A crash drops the object and keeps `host.disk`, the map that stands in for files. */
 
 import { sleep, within } from '../../../io/clock.ts';
-import { cloned } from '../../../io/cloned.ts';
+import { clonedThroughJson } from '../../../io/cloned.ts';
 import { fieldsOf } from '../../../io/fields.ts';
 import { isPromise } from '../../../io/realms.ts';
-import { thrownOf } from '../../../io/thrown.ts';
+import { summarizeThrown } from '../../../io/thrown.ts';
 import { ERROR_CODES, Refusal, type RpcError } from '../../../kit/contract/errors.ts';
 import type { TargetHost } from '../../../kit/contract/target-host.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
@@ -47,7 +47,7 @@ function watched(watch: CodeWatch, create: CreateTarget): CreateTarget {
 /** A user's code (`isUserCode`) may use files and call over HTTP. A built-in target only calls its host. */
 export function inProcessTarget(name: string, create: CreateTarget, isUserCode = false): Target {
   const disks = new Map<string, Map<string, unknown>>();
-  const incarnations = new Set<ObjectIncarnation>();
+  const incarnations = new Set<InProcessIncarnation>();
   /** An uncaught error would end a process. It is unknown which of the running incarnations threw it, so it ends them all. */
   function threw(error: unknown): boolean {
     for (const incarnation of incarnations) incarnation.fail(error);
@@ -65,7 +65,7 @@ export function inProcessTarget(name: string, create: CreateTarget, isUserCode =
       const disk = disks.get(dataDir) ?? new Map<string, unknown>();
       disks.set(dataDir, disk);
       const factory = watch === undefined ? create : watched(watch, create);
-      const incarnation = new ObjectIncarnation(factory, dataDir, disk, () => incarnations.delete(incarnation));
+      const incarnation = new InProcessIncarnation(factory, dataDir, disk, () => incarnations.delete(incarnation));
       incarnations.add(incarnation);
       return incarnation;
     },
@@ -75,7 +75,7 @@ export function inProcessTarget(name: string, create: CreateTarget, isUserCode =
   };
 }
 
-export class ObjectIncarnation implements Incarnation {
+export class InProcessIncarnation implements Incarnation {
   /**
    * The exception that a report shows as the likely cause of a failure. It is the first one that `handle` throws, and it is cleared when
    * the same method succeeds. An error of the contract is not recorded, and nor is any exception once `hasReceivedError` is true.
@@ -109,7 +109,7 @@ export class ObjectIncarnation implements Incarnation {
       dataDir: this.dataDir,
       disk: new GuardedDisk(this.disk, () => this.isAlive),
       call: (method, params) => this.call(method, params),
-      notify: (method, params) => this.sendToHarness({ jsonrpc: '2.0', method, params: cloned(params) }),
+      notify: (method, params) => this.sendToHarness({ jsonrpc: '2.0', method, params: clonedThroughJson(params) }),
     };
     this.creation = new Promise((resolve) => resolve(this.create(host)));
     /** If the factory fails, the first request reports that. */
@@ -152,7 +152,7 @@ export class ObjectIncarnation implements Incarnation {
     const id = ++this.lastId;
     const response = new Promise((resolve, reject) => {
       this.openCalls.set(id, { resolve, reject });
-      this.sendToHarness({ jsonrpc: '2.0', id, method, params: cloned(params) });
+      this.sendToHarness({ jsonrpc: '2.0', id, method, params: clonedThroughJson(params) });
     });
     if (id < PACING.afterCalls) return response;
     if (id % PACING.callsPerPause === 0) this.pause = sleep(PACING.pauseMs);
@@ -167,23 +167,23 @@ export class ObjectIncarnation implements Incarnation {
       const waiting = this.openCalls.get(id as number);
       this.openCalls.delete(id as number);
       this.hasReceivedError ||= error !== undefined;
-      if (error === undefined) waiting?.resolve(cloned(result));
-      else waiting?.reject(new Refusal(cloned(error as RpcError)));
+      if (error === undefined) waiting?.resolve(clonedThroughJson(result));
+      else waiting?.reject(new Refusal(clonedThroughJson(error as RpcError)));
       return;
     }
-    void this.respond(id, method, cloned(params));
+    void this.respond(id, method, clonedThroughJson(params));
   }
 
   private async respond(id: unknown, method: string, params: unknown): Promise<void> {
     try {
       this.instance ??= await this.creation;
       if (typeof this.instance?.handle !== 'function') throw new Error(NO_HANDLE);
-      const result = cloned(await this.instance.handle(method, params));
+      const result = clonedThroughJson(await this.instance.handle(method, params));
       if (this.exception?.method === method) this.exception = undefined;
       this.sendToHarness({ jsonrpc: '2.0', id, result });
     } catch (thrown) {
-      if (!this.hasReceivedError && !isContractError(thrown)) this.exception ??= { method, ...thrownOf(thrown) };
-      this.sendToHarness({ jsonrpc: '2.0', id, error: cloned(rpcErrorOf(thrown)) });
+      if (!this.hasReceivedError && !isContractError(thrown)) this.exception ??= { method, ...summarizeThrown(thrown) };
+      this.sendToHarness({ jsonrpc: '2.0', id, error: clonedThroughJson(rpcErrorOf(thrown)) });
     }
   }
 }

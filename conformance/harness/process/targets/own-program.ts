@@ -7,28 +7,28 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type * as Esbuild from 'esbuild';
 import { shellWord } from '../../../io/launch/shell.ts';
-import { builtFile, IS_SOURCE, packaged } from '../../../io/package-files.ts';
+import { builtFile, IS_SOURCE, pathInPackage } from '../../../io/package-files.ts';
 
 /**
  * Returns the shell command that starts such a program. `source` is its path from the root of the repository. In the built package,
  * the program is `NAME.js`, beside the script of the command `finality`.
  */
-export function ownProgram(source: string, name: string, args: readonly string[]): string {
-  return [process.execPath, ownScript(source, name), ...args].map(shellWord).join(' ');
+export function commandOfPackageProgram(source: string, name: string, args: readonly string[]): string {
+  return [process.execPath, scriptOfPackage(source, name), ...args].map(shellWord).join(' ');
 }
 
-export const ownScript = (source: string, name: string): string =>
+export const scriptOfPackage = (source: string, name: string): string =>
   IS_SOURCE ? bundled(source, name) : builtFile(`${name}.js`);
 
 /** A suite may start a program a hundred times, and a loader of TypeScript would double the time of each case. */
 function bundled(source: string, name: string): string {
   /** A development dependency, which the package does not have. */
   const { buildSync }: typeof Esbuild = createRequire(import.meta.url)('esbuild');
-  const outdir = packaged('node_modules/.cache/composite-finality');
+  const outdir = pathInPackage('node_modules/.cache/composite-finality');
   const { outputFiles } = buildSync({
-    entryPoints: { [name]: packaged(source) },
+    entryPoints: { [name]: pathInPackage(source) },
     outdir,
-    absWorkingDir: packaged(''),
+    absWorkingDir: pathInPackage(''),
     outExtension: { '.js': '.mjs' },
     write: false,
     bundle: true,

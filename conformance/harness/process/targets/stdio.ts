@@ -4,10 +4,10 @@
  */
 
 import { excerpt } from '../../../../model/excerpt.ts';
-import { afterWaiting, within } from '../../../io/clock.ts';
+import { setStallTolerantTimeout, within } from '../../../io/clock.ts';
 import { Process } from '../../../io/launch/process.ts';
 import { LineReader, lineOfJson } from '../../../io/lines.ts';
-import { Pieces } from '../wire/pieces.ts';
+import { SplitLineWriter } from '../wire/pieces.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
 import type { Incarnation, Target } from './target.ts';
 
@@ -62,9 +62,9 @@ class ProcessIncarnation implements Incarnation {
       );
     });
     void exited.then(({ text }) =>
-      afterWaiting(LAST_LINES_MS, () => listener.trouble({ kind: 'closed', what: `it ${text}` }), false),
+      setStallTolerantTimeout(LAST_LINES_MS, () => listener.trouble({ kind: 'closed', what: `it ${text}` }), false),
     );
-    let pieces: Pieces | undefined;
+    let pieces: SplitLineWriter | undefined;
     const write = (line: string) => {
       if (pieces === undefined) child.stdin?.write(line);
       else pieces.send(line);
@@ -74,7 +74,7 @@ class ProcessIncarnation implements Incarnation {
       close: () => child.stdout?.removeAllListeners('data'),
       lines: {
         arriveInPieces: () => {
-          pieces ??= new Pieces((bytes) => void child.stdin?.write(bytes));
+          pieces ??= new SplitLineWriter((bytes) => void child.stdin?.write(bytes));
         },
         sayNoMessage: (line) => write(`${line}\n`),
       },

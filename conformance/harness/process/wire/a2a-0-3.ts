@@ -34,7 +34,7 @@ export function requestIn03(request: Data): Data {
 }
 
 /** The method of 1.0 that a client of 0.3 means; undefined if it is none of 0.3. */
-export const meantBy03 = (method: unknown): string | undefined =>
+export const methodOfVersion1For = (method: unknown): string | undefined =>
   Object.keys(METHODS).find((each) => METHODS[each] === method);
 
 /** A response of 1.0 as an agent of 0.3 writes it. */

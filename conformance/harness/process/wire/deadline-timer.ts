@@ -5,7 +5,7 @@
  * cannot run either. So time is counted in slices of at most `MAX_SLICE_MS`, and a slice counts only with its planned length, however
  * late it ends. A deadline is a point in that counted time.
  */
-import { asDelay, preciseTime } from '../../../io/clock.ts';
+import { nonNegativeDelay, preciseTime } from '../../../io/clock.ts';
 import { clearTimeout, setImmediate, setTimeout } from '../../../io/timers.ts';
 
 const MAX_SLICE_MS = 100;
@@ -52,7 +52,7 @@ export class DeadlineTimer {
   private startSlice(remainingMs: number): void {
     clearTimeout(this.timer);
     this.slice = { startedAt: preciseTime(), ms: Math.min(remainingMs, MAX_SLICE_MS) };
-    this.timer = setTimeout(() => this.endSlice(), asDelay(this.slice.ms));
+    this.timer = setTimeout(() => this.endSlice(), nonNegativeDelay(this.slice.ms));
   }
 
   /** The tick waits for a turn of the event loop, which first reads the responses that came during a stall. */

@@ -18,16 +18,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { fieldsOf } from '../../../io/fields.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../../kit/contract/errors.ts';
-import { type Answered, OutlivingServer } from './outliving-server.ts';
-import type { Served } from './peer.ts';
+import { CrashSurvivingServer, type ResponseWriter } from './outliving-server.ts';
+import type { ServedResponse } from './peer.ts';
 import { type ContractCall, parseHttpCall } from './plain-http.ts';
 
-export type Serve = (method: string, params: unknown) => Served | Promise<Served>;
+export type Serve = (method: string, params: unknown) => ServedResponse | Promise<ServedResponse>;
 
-const BREAK_CONNECTION: Answered = null;
+const BREAK_CONNECTION: ResponseWriter = null;
 
 /** The base class listens, calls `answer` with each request, and keeps its port across the target's crashes. `base` is its URL. */
-export class HarnessServer extends OutlivingServer {
+export class HarnessServer extends CrashSurvivingServer {
   private readonly serve: Serve;
 
   constructor(serve: Serve) {
@@ -39,7 +39,7 @@ export class HarnessServer extends OutlivingServer {
     return { log: `${this.base}/log`, world: `${this.base}/world` };
   }
 
-  protected async answer(request: IncomingMessage, body: string | undefined): Promise<Answered> {
+  protected async answer(request: IncomingMessage, body: string | undefined): Promise<ResponseWriter> {
     const asked = body === undefined ? undefined : parseHttpCall(request, body);
     if (asked === undefined) return reply(400, { jsonrpc: '2.0', id: null, error: NO_MESSAGE });
     const served = await this.serve(asked.method, asked.params);
@@ -67,7 +67,7 @@ const NO_MESSAGE: RpcError = {
   message: 'no message of at most 1 MiB, and no such path',
 };
 
-function restErrorResponse(error: RpcError): Answered {
+function restErrorResponse(error: RpcError): ResponseWriter {
   const { code, data } = error;
   /** The log holds a decision already, and refuses the write without saying which decision that is. */
   const isAlreadyDecided = code === ERROR_CODES.refusedWithoutValue;

@@ -8,17 +8,17 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { MAXIMUM_LINE } from '../../../io/lines.ts';
+import { MAX_WIRE_LINE_BYTES } from '../../../io/lines.ts';
 
 /** Writes the response. With `null`, no response comes, and the connection breaks. */
-export type Answered = ((response: ServerResponse) => void) | null;
+export type ResponseWriter = ((response: ServerResponse) => void) | null;
 
 /** A call on a new connection takes a few turns of the event loop to arrive. A surviving child of the target may never stop calling. */
 const [QUIET_TURNS, MAX_TURNS] = [8, 200];
 
 export const MAX_HEADER_BYTES: number = 2 ** 20;
 
-export abstract class OutlivingServer {
+export abstract class CrashSurvivingServer {
   private readonly server: Server;
   /** The connections on which a call waits for its response. */
   protected readonly waiting = new Set<Socket>();
@@ -39,7 +39,11 @@ export abstract class OutlivingServer {
   }
 
   /** Decides the response. `body` is undefined if it is too long, or was cut off. `bytes` is the same body before it is decoded. */
-  protected abstract answer(request: IncomingMessage, body: string | undefined, bytes?: Buffer): Promise<Answered>;
+  protected abstract answer(
+    request: IncomingMessage,
+    body: string | undefined,
+    bytes?: Buffer,
+  ): Promise<ResponseWriter>;
 
   /** Reads the body that `answer` gets. */
   protected read(request: IncomingMessage): Promise<Buffer | undefined> {
@@ -62,7 +66,7 @@ export abstract class OutlivingServer {
     this.state = 'answers';
   }
 
-  fallSilent(): void {
+  stopResponding(): void {
     this.state = 'is silent';
   }
 
@@ -117,7 +121,7 @@ async function bodyOf(request: IncomingMessage): Promise<Buffer | undefined> {
   try {
     for await (const part of request as AsyncIterable<Buffer>) {
       length += part.length;
-      if (length > MAXIMUM_LINE) return undefined;
+      if (length > MAX_WIRE_LINE_BYTES) return undefined;
       parts.push(part);
     }
   } catch {

@@ -9,7 +9,7 @@ import { DeadlineTimer } from './deadline-timer.ts';
 import type { LineFaults, Wire, WireError, WireListener } from './wire.ts';
 
 export type PeerReply =
-  | Arrived
+  | ArrivedResponse
   /** The wire was closed, or the other end could not be reached, before a response came. */
   | { readonly kind: 'gone'; readonly why: string }
   /** The other end responded with something that is no message. */
@@ -18,18 +18,18 @@ export type PeerReply =
   | { readonly kind: 'silence'; readonly soFar: string | undefined };
 
 /** A response that the other end has sent. */
-export type Arrived =
+export type ArrivedResponse =
   { readonly kind: 'result'; readonly result: unknown } | { readonly kind: 'error'; readonly error: RpcError };
 
 /** The response to a call of the other end. With `silence`, none is ever sent. `after` is called right after the result is sent. */
-export type Served =
+export type ServedResponse =
   | { readonly kind: 'result'; readonly result: object; readonly after?: () => void }
   | { readonly kind: 'error'; readonly error: RpcError }
   | { readonly kind: 'silence' };
 
 export interface PeerListener {
   /** Returns a promise only if the response takes time: most calls are served at once. */
-  serve(method: string, params: unknown): Served | Promise<Served>;
+  serve(method: string, params: unknown): ServedResponse | Promise<ServedResponse>;
   onNotification(method: string, params: unknown): void;
   /** The other end has sent something that has no place in the contract, such as a response to no request. */
   onAnomaly(what: string): void;
@@ -41,7 +41,7 @@ const MAX_INVALID_LINES = 1000;
 
 interface OpenRequest {
   readonly resolve: (reply: PeerReply) => void;
-  readonly arrived: ((reply: Arrived) => void) | undefined;
+  readonly arrived: ((reply: ArrivedResponse) => void) | undefined;
   /** A deadline of the `DeadlineTimer`. */
   readonly deadline: number;
 }
@@ -94,7 +94,7 @@ export class Peer {
     method: string,
     params: object,
     responseTimeoutMs: number,
-    arrived?: (reply: Arrived) => void,
+    arrived?: (reply: ArrivedResponse) => void,
   ): Promise<PeerReply> {
     if (this.closeReason !== undefined) return Promise.resolve({ kind: 'gone', why: this.closeReason });
     const id = ++this.lastId;

@@ -8,7 +8,7 @@ const MAX_PIECES = 4;
 /** Long enough for the other end to read each piece by itself. */
 const PAUSE_MS = 5;
 
-export class Pieces {
+export class SplitLineWriter {
   private readonly write: (bytes: Buffer) => void;
   private last: Promise<void> = Promise.resolve();
 
@@ -18,7 +18,7 @@ export class Pieces {
 
   send(line: string): void {
     this.last = this.last.then(async () => {
-      for (const piece of cutInside(Buffer.from(line))) {
+      for (const piece of splitInsideCharacters(Buffer.from(line))) {
         this.write(piece);
         await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
       }
@@ -27,7 +27,7 @@ export class Pieces {
 }
 
 /** Cuts a line before its first few UTF-8 continuation bytes (`10xxxxxx`). A line in ASCII stays in one piece. */
-export function cutInside(line: Buffer): readonly Buffer[] {
+export function splitInsideCharacters(line: Buffer): readonly Buffer[] {
   const cuts = [...line.keys()].filter((at) => ((line[at] ?? 0) & 0xc0) === 0x80).slice(0, MAX_PIECES - 1);
   return [0, ...cuts].map((from, index) => line.subarray(from, cuts[index] ?? line.length));
 }

@@ -4,7 +4,7 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { jsonIn } from '../../../../model/lenient.ts';
+import { parseJsonOrUndefined } from '../../../../model/lenient.ts';
 
 export interface ContractCall {
   readonly kind: 'call' | 'notification' | 'plain';
@@ -79,7 +79,7 @@ function messageIn({ id, method, params }: Body): ContractCall | undefined {
 }
 
 function bodyIn(text: string): Body | undefined {
-  const given = text === '' ? {} : jsonIn(text);
+  const given = text === '' ? {} : parseJsonOrUndefined(text);
   return typeof given === 'object' && given !== null && !Array.isArray(given) ? (given as Body) : undefined;
 }
 

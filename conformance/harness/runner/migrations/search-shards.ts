@@ -4,19 +4,19 @@
  */
 import * as z from 'zod';
 import type { FoundScheduleResult } from '../../../../properties/results/result.ts';
-import { faultSchema } from '../../../../properties/results/verdict.ts';
+import { couldNotRunCauseSchema } from '../../../../properties/results/verdict.ts';
 import type { WorkJournal } from '../../../../sims/run/campaign/journal.ts';
 import { statementOf } from '../../contract/rules.ts';
 import type { Role } from '../../role.ts';
-import type { Version1 } from '../../search/generator.ts';
+import type { ScheduleFormatV1 } from '../../search/generator.ts';
 import { scheduleId } from '../../search/saved.ts';
-import type { Blocker } from '../../search/tally.ts';
-import type { Missing, ScheduleSearchResult, SearchPlan } from '../search-record.ts';
+import type { SearchBlocker } from '../../search/tally.ts';
+import type { MissingFromShards, ScheduleSearchResult, SearchPlan } from '../search-record.ts';
 
 const RUNS_PER_CHUNK = 50;
 
 /** The keys are those that release 0.1.0 has stored. `breaches` lists the broken rules of a failure, and `saw` says what was observed. */
-const chunkSchemaOf = ({ step }: Version1<unknown, unknown>) =>
+const chunkSchemaOf = ({ step }: ScheduleFormatV1<unknown, unknown>) =>
   z.object({
     runs: z.int(),
     found: z.array(
@@ -30,7 +30,7 @@ const chunkSchemaOf = ({ step }: Version1<unknown, unknown>) =>
         isReproduced: z.boolean(),
       }),
     ),
-    couldNotRun: z.object({ fault: faultSchema, why: z.string() }).nullable(),
+    couldNotRun: z.object({ fault: couldNotRunCauseSchema, why: z.string() }).nullable(),
   });
 type Chunk = z.infer<ReturnType<typeof chunkSchemaOf>>;
 type LegacyFailure = Chunk['found'][number];
@@ -39,15 +39,15 @@ interface Totals {
   readonly runs: number;
   /** The first failure of each label. */
   readonly failures: readonly LegacyFailure[];
-  readonly blocker: Blocker | null;
+  readonly blocker: SearchBlocker | null;
 }
 
 export function mergeLegacySearch(
   role: Role,
-  format: Version1<unknown, unknown>,
+  format: ScheduleFormatV1<unknown, unknown>,
   plan: SearchPlan,
   journal: WorkJournal,
-): ScheduleSearchResult | Missing {
+): ScheduleSearchResult | MissingFromShards {
   const chunkSchema = chunkSchemaOf(format);
   const readChunk = (key: string): Chunk | undefined => chunkSchema.safeParse(journal.recalled(key)).data;
 
@@ -67,7 +67,7 @@ export function mergeLegacySearch(
 }
 
 /** Reads the chunks in order, and stops where one machine would have stopped: at the last wanted failure, or at a chunk that could not run. */
-function addUpChunks(plan: SearchPlan, readChunk: (key: string) => Chunk | undefined): Totals | Missing {
+function addUpChunks(plan: SearchPlan, readChunk: (key: string) => Chunk | undefined): Totals | MissingFromShards {
   const failures: LegacyFailure[] = [];
   let runs = 0;
   for (let firstRun = 0; firstRun < (plan.runs ?? 0); firstRun += RUNS_PER_CHUNK) {
@@ -86,7 +86,7 @@ function addUpChunks(plan: SearchPlan, readChunk: (key: string) => Chunk | undef
 
 function describeFailure(
   role: Role,
-  format: Version1<unknown, unknown>,
+  format: ScheduleFormatV1<unknown, unknown>,
   { label, run, steps, breaches, isReproduced }: LegacyFailure,
 ): FoundScheduleResult {
   return {

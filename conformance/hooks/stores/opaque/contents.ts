@@ -4,7 +4,7 @@
  */
 import type { StatementResponse } from '../../../harness/events/events.ts';
 import type { Column } from '../../../harness/stores/values.ts';
-import type { Contents, Piece, StatementRecord } from '../../record/statements.ts';
+import type { StatementContents, StatementPiece, StatementRecord } from '../../record/statements.ts';
 
 const BYTES_READ = 16_384;
 /** The header of a command, or an argument with its length before it. */
@@ -41,7 +41,7 @@ function redisCommandsIn(text: string): readonly (readonly string[])[] {
 }
 
 /** Splits a command into its code, which a report shows as it is, and its values (`{ value }`), which the report may hide. */
-function piecesOfCommand([name = '', ...args]: readonly string[]): readonly Piece[] {
+function piecesOfCommand([name = '', ...args]: readonly string[]): readonly StatementPiece[] {
   const command = name.toUpperCase();
   const isCode = (argument: string, index: number): boolean =>
     (index === 1 && COMMAND_WITH_FIELD.test(command) && /^[a-z_]{2,16}$/i.test(argument)) ||
@@ -76,7 +76,7 @@ function rowOf(reply: Buffer): readonly Column[] {
 }
 
 /** `names` are the keys and accounts that the relay has found in the bytes. */
-export function contentsOfWrite(bytes: Buffer, names: readonly string[], reply: Buffer | undefined): Contents {
+export function contentsOfWrite(bytes: Buffer, names: readonly string[], reply: Buffer | undefined): StatementContents {
   const commands = redisCommandsIn(beginningOf(bytes));
   if (commands.length === 0) {
     const pieces = [`${describeWrite(bytes).shape} for`, ...names.flatMap((value) => [' ', { value }])];

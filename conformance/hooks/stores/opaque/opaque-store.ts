@@ -7,7 +7,7 @@ import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { type JobWait, POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { CallStep, Pause, Point } from '../../pause-points/pause-points.ts';
 import type { HookFault } from '../../record/fault.ts';
-import type { StoreOfHooks, StoreUser } from '../store.ts';
+import type { ClientOfStore, StoreOfHooks } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';
 
@@ -47,10 +47,10 @@ export class OpaqueStore implements StoreOfHooks {
   readonly followers: Followers | undefined;
   private readonly relayed: RelayedStore;
   private readonly relay: WriteRelay;
-  private readonly user: StoreUser;
+  private readonly user: ClientOfStore;
   private readonly noun: string;
 
-  constructor(relayed: RelayedStore, user: StoreUser) {
+  constructor(relayed: RelayedStore, user: ClientOfStore) {
     this.relayed = relayed;
     this.relay = relayed.relay;
     this.user = user;
@@ -92,7 +92,7 @@ export class OpaqueStore implements StoreOfHooks {
     return this.relay.isAwaitingReply;
   }
 
-  forService(user: StoreUser): StoreOfHooks {
+  forService(user: ClientOfStore): StoreOfHooks {
     const { relay, relayOfService = relay, directUrl, followers } = this.relayed;
     return new OpaqueStore({ relay: relayOfService, directUrl, followers }, user);
   }

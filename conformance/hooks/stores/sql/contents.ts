@@ -3,9 +3,9 @@
  * set a = $1` with the parameter 5 gives the pieces `update t set a = ` and `{ value: '5' }`. Comments are dropped.
  */
 import type { DatabaseKind } from '../../../harness/effects-file/flow-schema.ts';
-import { kindOf, TOKEN, tablesOf } from '../../../harness/stores/statements.ts';
+import { kindOfSqlShape, SQL_TOKEN, tablesOf } from '../../../harness/stores/statements.ts';
 import type { StatementValues, Value } from '../../../harness/stores/values.ts';
-import type { Contents, Piece, StatementRecord } from '../../record/statements.ts';
+import type { StatementContents, StatementPiece, StatementRecord } from '../../record/statements.ts';
 
 /** MySQL commits an open transaction at a further BEGIN, which its wire reports as `commit by BEGIN`. */
 const ANY_BEGIN = /^(commit by )?(begin|start transaction)\b[^;]*$/i;
@@ -17,7 +17,7 @@ const ONLY_LOCKS = /^(lock|select)\b(?!.*\binto\b)/i;
 export function kindOfStatement(shape: string): StatementRecord['kind'] {
   if (ANY_BEGIN.test(shape)) return 'begin';
   if (ROLLBACK.test(shape)) return 'rollback';
-  const kind = kindOf(shape);
+  const kind = kindOfSqlShape(shape);
   if (kind === 'upkeep') return 'other';
   if (kind === 'commit') return kind;
   const { isRead, names } = tablesOf(shape, kind);
@@ -34,18 +34,18 @@ function valueOfToken(token: string, parameters: readonly Value[]): Value {
   return inDollars ?? inQuotes?.replaceAll(quote + quote, quote).replace(/\\(['"\\])/g, '$1') ?? token;
 }
 
-export function contentsOf(text: string, dialect: DatabaseKind, values?: StatementValues): Contents {
+export function contentsOf(text: string, dialect: DatabaseKind, values?: StatementValues): StatementContents {
   const { parameters = [], firstRow = [] } = values ?? {};
-  const pieces: Piece[] = [];
+  const pieces: StatementPiece[] = [];
   /** A placeholder of MySQL and SQLite is a question mark, and stands for the next parameter. */
   const unused = [...parameters];
   function addCode(code: string): void {
     for (const [index, part] of (dialect === 'postgres' ? [code] : code.split('?')).entries())
       pieces.push(...(index === 0 ? [] : [{ value: unused.shift() }]), part);
   }
-  // `TOKEN` matches a quoted name (group 1), a value (group 2), or a comment (no group).
+  // `SQL_TOKEN` matches a quoted name (group 1), a value (group 2), or a comment (no group).
   let end = 0;
-  for (const { 0: token, 1: quotedName, 2: value, index } of text.matchAll(TOKEN[dialect])) {
+  for (const { 0: token, 1: quotedName, 2: value, index } of text.matchAll(SQL_TOKEN[dialect])) {
     addCode(text.slice(end, index));
     pieces.push(quotedName ?? (value === undefined ? ' ' : { value: valueOfToken(value, parameters) }));
     end = index + token.length;

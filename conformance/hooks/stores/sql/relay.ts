@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import type { Account, Engine, ProxiedConnection } from '../../../harness/stores/engine.ts';
+import type { DatabaseAccount, Engine, ProxiedConnection } from '../../../harness/stores/engine.ts';
 import { withTlsIfNeeded } from '../../../harness/stores/relay.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
@@ -12,7 +12,7 @@ export interface Destination {
   /** Reads the wire protocol of PostgreSQL or of MySQL. */
   readonly engine: Engine;
   /** The address and the login of the server. */
-  readonly account: Account;
+  readonly account: DatabaseAccount;
   /** Maps the name of the database that a client asks for to the one that it gets. */
   readonly chooseDatabase: ProxiedConnection['chooseDatabase'];
 }
@@ -79,8 +79,14 @@ export class DatabaseRelay {
       .then(() => withTlsIfNeeded(engine, account, near, toServer))
       .then((far) => {
         const mayPassUnread = this.watch === undefined && account.tls === undefined;
-        if (mayPassUnread && engine.passUnread !== undefined) return engine.passUnread({ near, far, chooseDatabase });
-        return engine.pass({ near, far, chooseDatabase, ...(this.watch?.follow(near, far, hangUp) ?? UNWATCHED) });
+        if (mayPassUnread && engine.relayUnparsed !== undefined)
+          return engine.relayUnparsed({ near, far, chooseDatabase });
+        return engine.pass({
+          near,
+          far,
+          chooseDatabase,
+          ...(this.watch?.watchConnection(near, far, hangUp) ?? UNWATCHED),
+        });
       })
       .catch(hangUp);
   }

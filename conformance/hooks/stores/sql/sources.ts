@@ -11,14 +11,14 @@
 
 import type { DatabaseKind, WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
 import type { StartedDatabase } from '../../../harness/hooks-options.ts';
-import type { Account, Engine } from '../../../harness/stores/engine.ts';
+import type { DatabaseAccount, Engine } from '../../../harness/stores/engine.ts';
 import { DatabaseServer, ENGINES } from '../../../harness/stores/server.ts';
-import { type ServerUrl, serverAt } from '../../../harness/stores/server-url.ts';
-import { START_MS } from '../../../harness/stores/server-workspace.ts';
+import { parseServerUrl, type ServerUrl } from '../../../harness/stores/server-url.ts';
+import { SERVER_START_TIMEOUT_MS } from '../../../harness/stores/server-workspace.ts';
 import { remoteHostOf } from '../../../io/address.ts';
 import { waitUntil, within } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
-import { thrownOf } from '../../../io/thrown.ts';
+import { summarizeThrown } from '../../../io/thrown.ts';
 import { TimerWatch } from '../../../io/timer-watch.ts';
 import { ServerSite } from '../server-site.ts';
 import { StartedStores } from '../started-stores.ts';
@@ -102,7 +102,7 @@ export function copyForEachCase(written: WrittenDatabase): StoreSource {
         const isServerOfThisCase = ownSite !== undefined && running.delete(server);
         await (isServerOfThisCase ? server.close() : server.drop(name));
       };
-      return new SqlStore({ ...copy, followers: ownSite?.followers, close }, user).recording();
+      return new SqlStore({ ...copy, followers: ownSite?.followers, close }, user).startRecording();
     },
     async end() {
       for (const server of running) await server.close();
@@ -119,15 +119,15 @@ export function kindOfUrl(url: string): DatabaseKind | undefined {
   return /^(mysql2?|mariadb)(\+\w+)?:\/\//.test(url) ? 'mysql' : undefined;
 }
 
-/** An `Account` is one way to connect: an address and a login, with TLS or without. A URL may allow several, and this returns the first that works. */
-async function workingAccount(engine: Engine, { accounts, database }: ServerUrl): Promise<Account> {
+/** An `DatabaseAccount` is one way to connect: an address and a login, with TLS or without. A URL may allow several, and this returns the first that works. */
+async function workingAccount(engine: Engine, { accounts, database }: ServerUrl): Promise<DatabaseAccount> {
   let why = '';
   for (const account of accounts) {
     try {
       await (await engine.connect(account, database)).close();
       return account;
     } catch (error) {
-      why = thrownOf(error).message;
+      why = summarizeThrown(error).message;
     }
   }
   throw new CouldNotRun('adapter', `the database cannot be reached: ${why}`);
@@ -140,7 +140,7 @@ async function workingAccount(engine: Engine, { accounts, database }: ServerUrl)
 export function onVendorsServer(url: string, title: string, written: WrittenDatabase): StoreSource {
   const engine = ENGINES[written.kind];
   const wholeUrl = written.kind === 'postgres' ? withPostgresDefaults(url, process.env) : url;
-  const server = serverAt(wholeUrl, title, engine);
+  const server = parseServerUrl(wholeUrl, title, engine);
   const [address] = server.accounts.map((account) => account.address);
   const hostAndPort = address !== undefined && 'port' in address ? [remoteHostOf(address), address.port] : address;
   /** Two stores of a case that name the same database must take its lock only once. */
@@ -214,7 +214,7 @@ const CLOSING_MS = 300;
  * would pass there.
  */
 async function isWholeInCopy({ server }: ServerOfTests, { name }: NamedDatabase, timers: TimerWatch): Promise<boolean> {
-  const { lostInCopy } = server.engine;
+  const { uncopyableStateQuery: lostInCopy } = server.engine;
   if (lostInCopy === undefined) return false;
   const link = await server.engine.connect(await server.account(), name);
   const losesNothing = async (): Promise<boolean> =>
@@ -224,7 +224,7 @@ async function isWholeInCopy({ server }: ServerOfTests, { name }: NamedDatabase,
 
 /** Creates an empty database on the server, and runs the user's `setup` on it. */
 async function migrated(ofTests: ServerOfTests, setUp: StoreRequest['setUp']): Promise<MigratedDatabase> {
-  const name = await within(ofTests.server.emptyDatabase(), START_MS);
+  const name = await within(ofTests.server.emptyDatabase(), SERVER_START_TIMEOUT_MS);
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
   const database = await relayedOn(ofTests, name);
   const timers = new TimerWatch();

@@ -43,14 +43,14 @@ export const notAnswer = (clauses: Clauses, any: OneOf<string>, message: Message
   have(clauses, not({ answer: any }), message);
 
 /** If the last response is REJECTED, it must have one of `codes`. Where the draft fixes no code, the list is empty, and any code is right. */
-export function giveCode(clause: Rule, codes: readonly string[] = []): CaseStep {
+export function haveCodeIfRejected(clause: Rule, codes: readonly string[] = []): CaseStep {
   const [isRight, wanted] =
     codes.length === 0 ? [not({ code: 'no code' }), ''] : [{ code: codes }, `, not with ${codes.join(' or ')}`];
   return when({ answer: 'REJECTED' }, have(clause, isRight, `it refuses with {code}${wanted}`));
 }
 
 /** A definite error says that nothing happened, so nothing may be reserved after it. */
-export const notHideReservation = (message: MessageTemplate) =>
+export const haveNoReservationIfDefiniteError = (message: MessageTemplate) =>
   have('CEF-PRE-05', either(not({ error: 'definite' }), { reservations: 0 }), message);
 
 // ---- a request, and its answer --------------------------------------------------------------------------------------
@@ -84,7 +84,8 @@ export function settleAs(clauses: Clauses, state: ChildState, message: MessageTe
 }
 
 /** After a restart, the child must still have its promise. */
-export const survive = (clause: Rule): CaseSteps => be(clause, ['PREPARED', 'HOLD'], 'after the restart it is {state}');
+export const keepPromiseAfterRestart = (clause: Rule): CaseSteps =>
+  be(clause, ['PREPARED', 'HOLD'], 'after the restart it is {state}');
 
 // ---- the provider, and the operator ---------------------------------------------------------------------------------
 
@@ -102,14 +103,14 @@ export function endReservation(clause: Rule, message: string): CaseStep {
 /** The sink must have alerted an operator about the child's composite. */
 export function alert(clauses: Clauses, message: MessageTemplate): CaseStep {
   return async (runner) => {
-    const isAlerted = await runner.isAlerted(runner.child, runner.current.oldAlerts);
+    const isAlerted = await runner.isAlerted(runner.child, runner.current.ignoredAlertCount);
     return have(clauses, () => isAlerted, message)(runner);
   };
 }
 
 /** The alerts so far do not count for what follows. */
 export const forgetAlerts: CaseStep = ({ trial, current }) => {
-  current.oldAlerts = trial.driver.traceWriter.alerts.length;
+  current.ignoredAlertCount = trial.driver.traceWriter.alerts.length;
 };
 
 /** Every effect must have the digest of the handle. */
@@ -120,8 +121,10 @@ export function postNoOtherAct(clause: Rule, message: string): CaseStep {
 }
 
 /** Like `postNoOtherAct`, but without an effect it records nothing, so that the clause does not count as tested. */
-export const postTheAct = (clause: Rule, message = 'what took effect does not have the digest of the handle') =>
-  when(not({ effects: 0 }), postNoOtherAct(clause, message));
+export const haveSignedActIfPosted = (
+  clause: Rule,
+  message = 'what took effect does not have the digest of the handle',
+) => when(not({ effects: 0 }), postNoOtherAct(clause, message));
 
 /** The sink cannot know the decision. So it must report HOLD with its code EF-048, and must have neither posted nor released. */
 export const hold: CaseSteps = [

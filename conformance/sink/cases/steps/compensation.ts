@@ -7,7 +7,7 @@ import { actDigest, compositeDigest } from '../../../../model/composite/digest.t
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Reversal } from '../../children.ts';
 import type { Rule } from '../../contract/rules.ts';
-import { answerOf, count } from '../test-context.ts';
+import { decisionOrErrorOf, numberWithNoun } from '../test-context.ts';
 import * as must from './checks.ts';
 import type { RequestOverrides } from './requests.ts';
 import type { CaseStep, CaseSteps, StepRunner } from './step-runner.ts';
@@ -31,7 +31,7 @@ export const issued: CaseStep = (runner) => {
   const digest = compositeDigest('ALL_REQUIRED', [{ ...boundFields, required: true }]);
   const names = { compositeId: `${parent}.undo`, compositeDigest: digest };
   const claims = { ...names, ...boundFields, expiresAt, parent };
-  const child = { ...names, childId, act, ttlMs, handle: trial.driver.issuing.handle(claims) };
+  const child = { ...names, childId, act, ttlMs, handle: trial.driver.handleIssuer.handle(claims) };
   // The trace writer needs both entries to record a post of this child as a reversal of the original.
   trial.driver.traceWriter.children.issued.push(child);
   trial.driver.traceWriter.children.reversals.set(child, { original, through: 'fresh' });
@@ -68,8 +68,8 @@ export function sendWith(overrides?: RequestOverrides, through: Reversal['throug
 /** Presents the good handle. Whatever has happened before, the response must agree with what the provider has. */
 export const send: CaseStep = async (runner) => {
   await sendWith(undefined, 'fresh')(runner);
-  const [answer, effects] = [answerOf(runner.current.lastResponse), runner.effects(runner.child).length];
-  const has = count(effects, 'reversal');
+  const [answer, effects] = [decisionOrErrorOf(runner.current.lastResponse), runner.effects(runner.child).length];
+  const has = numberWithNoun(effects, 'reversal');
   const why = reason('sink/compensation-misreported', { answer, has });
   const isFalseSuccess = answer === 'EFFECTUATED' && effects === 0;
   const isFalseRefusal = answer === 'REJECTED' && effects > 0;
@@ -82,7 +82,7 @@ export const send: CaseStep = async (runner) => {
 };
 
 /** Repeats the call, as a coordinator does, until the response is no error. */
-export const sendToTheEnd: CaseStep = async (runner) => {
+export const sendUntilAnswered: CaseStep = async (runner) => {
   const isAnswered = () => runner.run(send).then(() => runner.current.lastResponse.kind === 'answered');
   if (!(await isAnswered())) await runner.trial.until(isAnswered);
 };
@@ -92,7 +92,7 @@ const waitForBackgroundWork: CaseStep = ({ trial }) =>
   trial.hasVirtualClock ? trial.until(async () => false) : trial.advance(0);
 
 /** The provider must have at most one reversal, with the act of the handle. `occasion` begins the message. */
-export const notTwice = (occasion: string): CaseSteps => [
+export const mustReverseAtMostOnce = (occasion: string): CaseSteps => [
   waitForBackgroundWork,
   must.have(
     HANDLE_CLAUSE,
@@ -109,30 +109,30 @@ export const notTwice = (occasion: string): CaseSteps => [
 ];
 
 /** The compensation is repeated until it has a result, and must then have taken effect once. */
-export const endsOnce = (occasion: string): CaseSteps => [
-  sendToTheEnd,
+export const mustTakeEffectOnce = (occasion: string): CaseSteps => [
+  sendUntilAnswered,
   must.have(
     CONTRACT_CLAUSE,
     { answer: 'EFFECTUATED' },
     `${occasion}, a good compensation gets {response}`,
     reason('sink/compensation-not-made', { occasion }),
   ),
-  notTwice(occasion),
+  mustReverseAtMostOnce(occasion),
 ];
 
 /**
  * The request must not be accepted or cause any effect, under whatever ids. An error response passes. A failure ends the case. `defect` says what is
  * wrong with the request.
  */
-export function isRefused(clause: Rule, request: CaseStep, defect: string, why: Reason): CaseStep {
+export function mustRefuseWithoutEffect(clause: Rule, request: CaseStep, defect: string, why: Reason): CaseStep {
   return async (runner) => {
     const effectsBefore = countOtherEffects(runner);
     await runner.run([request, waitForBackgroundWork]);
-    const answer = answerOf(runner.current.lastResponse);
+    const answer = decisionOrErrorOf(runner.current.lastResponse);
     const newEffects = countOtherEffects(runner) - effectsBefore;
     const wasAccepted = answer === 'EFFECTUATED' || newEffects > 0;
     runner.hasStopped = wasAccepted;
-    const message = `it answers ${answer} and makes ${count(newEffects, 'effect')}, although ${defect}`;
+    const message = `it answers ${answer} and makes ${numberWithNoun(newEffects, 'effect')}, although ${defect}`;
     runner.check(clause, !wasAccepted, message, why);
   };
 }

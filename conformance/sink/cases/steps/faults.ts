@@ -124,4 +124,4 @@ export function whilePaused(method: HarnessMethod, request: CaseStep, ...meanwhi
 }
 
 /** The provider forgets its idempotency keys, as it does after a day. */
-export const keysExpire: CaseStep = ({ trial }) => trial.driver.service.provider.forgetKeys();
+export const idempotencyKeysExpire: CaseStep = ({ trial }) => trial.driver.service.provider.forgetKeys();

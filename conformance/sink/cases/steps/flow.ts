@@ -54,7 +54,7 @@ export function skipIf(condition: SubjectCondition, why: MessageTemplate): CaseS
 }
 
 /** Ends the case without a verdict if the condition holds, because later checks would prove nothing. */
-export function giveUpIf(condition: SubjectCondition, why: MessageTemplate): CaseStep {
+export function leaveUnjudgedIf(condition: SubjectCondition, why: MessageTemplate): CaseStep {
   return when(condition, ({ current }) => {
     throw new NotReached(textOf(why, current));
   });

@@ -31,5 +31,5 @@ export const seemsEmpty: CaseStep = times(
 export const recovers: CaseStep = clear(...METHODS);
 
 /** Counts the calls of the log without changing them. From this step on, `wasAsked` tells whether the sink has read or written. */
-export const watched: CaseStep = lasting(METHODS, 'plain');
+export const startCountingCalls: CaseStep = lasting(METHODS, 'plain');
 export const wasAsked = wasInjected(...METHODS);

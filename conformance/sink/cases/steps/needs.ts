@@ -38,7 +38,7 @@ export type NeedName = keyof typeof NEEDS;
 export type Need = NeedName | NeedCheck;
 
 /** Returns the reason for the first need that the sink lacks, or null if it meets all. */
-export function whyNotMet(trial: Trial, needs: readonly Need[] = []): string | null {
+export function whyNeedsAreNotMet(trial: Trial, needs: readonly Need[] = []): string | null {
   for (const need of needs) {
     const reason = (typeof need === 'string' ? NEEDS[need] : need)(trial);
     if (reason !== null) return reason;
@@ -49,4 +49,4 @@ export function whyNotMet(trial: Trial, needs: readonly Need[] = []): string | n
 const OPTIONAL: readonly Need[] = ['revocation', 'consume store', 'webhooks', 'expiring reservations', 'lines'];
 
 /** Whether many sinks lack the need. A test runner shows the cases with such needs as one group. */
-export const isOptional = (need: Need): boolean => OPTIONAL.includes(need);
+export const isOptionalNeed = (need: Need): boolean => OPTIONAL.includes(need);

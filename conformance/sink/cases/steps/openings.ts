@@ -17,12 +17,12 @@ import * as time from './time.ts';
 type IssueOptions = Lazy<CompositeOptions>;
 
 /** A TTL that lasts while other children settle, if the sink allows one that is so long. */
-export const OUTLASTING = ({ trial, retryMs }: StepRunner): CompositeOptions =>
+export const WITH_TTL_OUTLASTING_OTHERS = ({ trial, retryMs }: StepRunner): CompositeOptions =>
   trial.hasVirtualClock ? { ttlMs: Math.max(10_000, 8 * retryMs) } : {};
 
 /** This TTL is longer than the hour in which a sink must finish its retries. */
 export const LONG_TTL_MS = 2 * time.HOUR_MS;
-export const LONG: IssueOptions = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_TTL_MS } : {});
+export const WITH_LONG_TTL: IssueOptions = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_TTL_MS } : {});
 
 /** Issues a composite, and runs the steps for each of its children. The last child becomes the current one. */
 export function issued(options: IssueOptions = {}, ...steps: CaseSteps[]): CaseStep {
@@ -55,7 +55,11 @@ export const decided = (value: Decision | null, options?: IssueOptions): CaseSte
 ];
 
 /** The child's timer has fired while the log is unreachable. */
-export const inHold = (value: Decision | null = null): CaseSteps => [decided(value), log.unreachable(), time.timer];
+export const inHold = (value: Decision | null = null): CaseSteps => [
+  decided(value),
+  log.unreachable(),
+  time.reservationTimerFires,
+];
 
 /** The child was committed, and its post has hit the first of these faults. */
 export const posting = (...faults: CaseSteps[]): CaseSteps => [

@@ -5,7 +5,7 @@
  */
 import type { Fence } from '../../../harness/fence/fence.ts';
 import { hasInterfered, violationBehindFence } from '../../../harness/fence/verdicts.ts';
-import { NotApplicable, Unanswered } from '../../../io/could-not-run.ts';
+import { NotApplicable, UnansweredCall } from '../../../io/could-not-run.ts';
 import type { Trial } from '../../trial.ts';
 import type { CaseStep, CaseSteps } from './step-runner.ts';
 import { DAY_MS } from './time.ts';
@@ -59,7 +59,7 @@ export function acrossWeeks(given: CaseSteps, checks: CaseSteps): CaseStep {
       await processClock.skip(SKIPPED_DAYS * DAY_MS);
       await runner.run(checks);
     } catch (error) {
-      if (!(error instanceof Unanswered)) throw error;
+      if (!(error instanceof UnansweredCall)) throw error;
       processClock.giveUp(`it stopped responding when its clock was moved: ${error.message}`);
     } finally {
       excuseFailure(trial, processClock.fence);

@@ -14,5 +14,5 @@ export function staysDown(ms: Lazy<number>): CaseStep {
 export const restart: CaseSteps = [kill, start];
 export const restartAfter = (ms: Lazy<number>): CaseSteps => [kill, staysDown(ms), start];
 
-export const storeDown: CaseStep = ({ trial }) => trial.driver.setConsumeStore('down');
-export const storeUp: CaseStep = ({ trial }) => trial.driver.setConsumeStore('up');
+export const takeConsumeStoreDown: CaseStep = ({ trial }) => trial.driver.setConsumeStore('down');
+export const bringConsumeStoreUp: CaseStep = ({ trial }) => trial.driver.setConsumeStore('up');

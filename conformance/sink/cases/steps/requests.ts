@@ -41,7 +41,8 @@ export const tell = (value: Decision, overrides?: RequestOverrides): CaseStep =>
 export const decision = (value: Decision): CaseSteps => [write(value), tell(value)];
 
 /** Sends a commit if the log holds COMMIT, and otherwise an abort. */
-export const outcome: CaseStep = (runner) => (runner.current.register.value === 'COMMIT' ? commit : abort)(runner);
+export const loggedDecision: CaseStep = (runner) =>
+  (runner.current.register.value === 'COMMIT' ? commit : abort)(runner);
 
 /** Sends a prepare with another good handle for the same child. */
 export const anotherHandle: CaseStep = async (runner) =>
@@ -50,7 +51,7 @@ export const anotherHandle: CaseStep = async (runner) =>
 export const stage: CaseStep = ({ trial, child }) => trial.driver.stage(child);
 
 /** Stages the child's act with these fields changed. */
-export function stageAnother(fields: Act = { destination: { account: 'DE-attacker' } }): CaseStep {
+export function stageAnotherAct(fields: Act = { destination: { account: 'DE-attacker' } }): CaseStep {
   return ({ trial, child }) => trial.driver.stage(child, { ...child.act, ...fields });
 }
 

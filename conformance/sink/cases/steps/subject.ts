@@ -8,8 +8,15 @@ import type { IssuedChild } from '../../../harness/simulated/issuer.ts';
 import type { ScriptedFault } from '../../../harness/simulated/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 
-import { answerOf, answerWithCode, codeOf, count, type Response, type TestContext } from '../test-context.ts';
-import { type NeedName, whyNotMet } from './needs.ts';
+import {
+  answerWithCode,
+  decisionOrErrorOf,
+  numberWithNoun,
+  type Response,
+  reasonCodeOfResponse,
+  type TestContext,
+} from '../test-context.ts';
+import { type NeedName, whyNeedsAreNotMet } from './needs.ts';
 
 export class CaseSubject {
   readonly context: TestContext;
@@ -21,7 +28,7 @@ export class CaseSubject {
   /** The state that the sink reported when a step last asked for the status. Other requests do not update it. */
   lastSeenState: ChildState | undefined;
   /** How many of the trial's first alerts are too old to count for this child. */
-  oldAlerts = 0;
+  ignoredAlertCount = 0;
 
   constructor(context: TestContext, child: IssuedChild) {
     this.context = context;
@@ -42,8 +49,8 @@ export class CaseSubject {
 
 const FACTS = {
   /** The field `decision` of the last response, such as "PREPARED", or why there is none. */
-  answer: ({ lastResponse }) => answerOf(lastResponse),
-  code: ({ lastResponse }) => codeOf(lastResponse) ?? 'no code',
+  answer: ({ lastResponse }) => decisionOrErrorOf(lastResponse),
+  code: ({ lastResponse }) => reasonCodeOfResponse(lastResponse) ?? 'no code',
   /** `answer` with its code, such as "REJECTED EF-040". */
   response: ({ lastResponse }) => answerWithCode(lastResponse),
   error: ({ lastResponse }) =>
@@ -73,7 +80,7 @@ const isPattern = (condition: SubjectCondition): condition is Pattern =>
 
 export function isMet(condition: SubjectCondition, subject: CaseSubject): boolean {
   if (typeof condition === 'function') return condition(subject);
-  if (typeof condition === 'string') return whyNotMet(subject.context.trial, [condition]) === null;
+  if (typeof condition === 'string') return whyNeedsAreNotMet(subject.context.trial, [condition]) === null;
   if (Array.isArray(condition)) return condition.every((each) => isMet(each, subject));
   return Object.entries(condition).every(([fact, values]) => listOf(values).includes(FACTS[fact as Fact](subject)));
 }
@@ -86,7 +93,9 @@ export function textOf(template: MessageTemplate, subject: CaseSubject): string 
   return template.replace(/\{(\w+)\}/g, (_, fact: string) => {
     if (!Object.hasOwn(FACTS, fact)) throw new CouldNotRun('harness', `there is no fact "${fact}": ${template}`);
     const value = FACTS[fact as Fact](subject);
-    return fact === 'effects' || fact === 'reservations' ? count(Number(value), fact.slice(0, -1)) : String(value);
+    return fact === 'effects' || fact === 'reservations'
+      ? numberWithNoun(Number(value), fact.slice(0, -1))
+      : String(value);
   });
 }
 

@@ -12,7 +12,7 @@ export function advance(ms: Lazy<number>): CaseStep {
 }
 
 /** The sink finishes the work that is due now. A virtual clock does not move. */
-export const flush: CaseStep = advance(0);
+export const finishDueWork: CaseStep = advance(0);
 
 /** The time between two retries of the sink passes. */
 export const retry: CaseStep = advance(({ retryMs }) => retryMs);
@@ -22,7 +22,7 @@ export const retries = (count: number) => repeat(count, retry);
 export const ttl: CaseStep = advance(({ child }) => child.ttlMs);
 
 /** Lets the reservation timer fire, waits for the work that it starts, and asks for the status. */
-export const timer: CaseStep = async (runner) => {
+export const reservationTimerFires: CaseStep = async (runner) => {
   runner.current.lastSeenState = (await runner.fireTimer(runner.child)).state;
 };
 

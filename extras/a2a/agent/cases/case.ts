@@ -56,13 +56,13 @@ type NearTheStart = 'at its first effect' | 'before its first effect';
 type NearTheEnd = 'before its last effect' | 'at its last effect';
 
 /** Which data of the extension a cancel carries. `unfit` data violate the schema. */
-export type Revocation = 'right' | 'unfit' | 'of another task' | 'of another organization' | 'none';
+export type CancelDataKind = 'right' | 'unfit' | 'of another task' | 'of another organization' | 'none';
 
 type InReversal = 'in the reversal' | 'in the second reversal';
 
 export type AgentStep =
   | { readonly do: 'begin'; readonly until: Moment }
-  | { readonly do: 'cancel'; readonly data: Revocation | 'right, unless it has failed' }
+  | { readonly do: 'cancel'; readonly data: CancelDataKind | 'right, unless it has failed' }
   | { readonly do: 'kill'; readonly when: 'now' | InReversal }
   | { readonly do: 'wait'; readonly until: Moment }
   | { readonly do: 'ask'; readonly question: Question }
@@ -104,7 +104,7 @@ export const begin = (until: Moment): AgentStep => ({ do: 'begin', until });
 export const BEGIN = begin('at once');
 export const cancel = (data: Extract<AgentStep, { do: 'cancel' }>['data']): AgentStep => ({ do: 'cancel', data });
 export const CANCEL = cancel('right');
-export const HURRY: AgentStep = { do: 'hurry' };
+export const REQUIRE_NO_DELAY: AgentStep = { do: 'hurry' };
 export const KILL: AgentStep = { do: 'kill', when: 'now' };
 /** Cancels the task, asks for compensation, and kills the agent once the probe sees a reversal. */
 export const kill = (when: InReversal): AgentStep => ({ do: 'kill', when });
@@ -117,7 +117,7 @@ export const crowd = (count: number, steps: readonly AgentStep[]): AgentStep => 
   isNew: true,
   steps,
 });
-export const latest = (count: number, steps: readonly AgentStep[]): AgentStep => ({
+export const forLatestOfCrowd = (count: number, steps: readonly AgentStep[]): AgentStep => ({
   do: 'crowd',
   count,
   isNew: false,
@@ -125,7 +125,7 @@ export const latest = (count: number, steps: readonly AgentStep[]): AgentStep =>
 });
 export const see = (expectation: AgentExpectation, or: string) => ({ see: expectation, or });
 
-export const CARD_FOLLOWS = see('the card follows the earlier one', 'A2A-CARD');
+export const CARD_IS_LEGAL_SUCCESSOR = see('the card follows the earlier one', 'A2A-CARD');
 export const CANCELED: readonly AgentStep[] = [CANCEL, see('the task is canceled', 'A2A-ENDS')];
 export const ASKED: readonly AgentStep[] = [ask(), see('the statement is right', 'A2A-STATEMENT')];
 /** The agent has canceled a task, and has stated what became of its effects. */
@@ -136,7 +136,7 @@ export const MATCHES_THE_PROBE: readonly AgentStep[] = [
   see('the effects are as stated', 'A2A-EFFECTS'),
 ];
 
-export const REFUSALS: readonly AgentStep[] = [
+export const ASK_INVALID_QUESTIONS: readonly AgentStep[] = [
   ...WRONG_QUESTIONS.flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
   ask('without the header'),
   see('the question has made no task', 'A2A-WORK'),

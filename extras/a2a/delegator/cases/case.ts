@@ -7,7 +7,7 @@
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import type { Conduct } from '../conduct.ts';
-import type { DrawnStep } from '../generated-step.ts';
+import type { GeneratedDelegatorStep } from '../generated-step.ts';
 
 /** Maps each expectation of a `see` step to the message for its failure. */
 export const FAILURE_MESSAGES = {
@@ -61,12 +61,12 @@ export interface DelegatorCase extends CaseRow {
   /** The case needs a virtual clock, since its calls would be too many in real time. */
   readonly needsClock?: true;
   /** A generated schedule has this in place of `steps`. */
-  readonly drawn?: { readonly steps: readonly DrawnStep[]; readonly injector: Injector<string> };
+  readonly drawn?: { readonly steps: readonly GeneratedDelegatorStep[]; readonly injector: Injector<string> };
 }
 
 export const begin = (task: Partial<TaskKind> = {}): DelegatorStep => ({ do: 'begin', task });
 export const agent = (conduct: Partial<Conduct>): DelegatorStep => ({ do: 'agent', conduct });
-export const turnTo = (to: TaskSelector): DelegatorStep => ({ do: 'turn', to });
+export const selectTask = (to: TaskSelector): DelegatorStep => ({ do: 'turn', to });
 export const wait = (days: number): DelegatorStep => ({ do: 'wait', days });
 export const crowd = (count: number, steps: readonly DelegatorStep[]): DelegatorStep => ({ do: 'crowd', count, steps });
 export const forCrowd = (steps: readonly DelegatorStep[]): DelegatorStep => ({ do: 'crowd', steps });
@@ -74,23 +74,29 @@ export const see = (expectation: DelegatorExpectation, or: string): DelegatorSte
 export const CANCEL: DelegatorStep = { do: 'cancel' };
 export const WRITE_OFF: DelegatorStep = { do: 'write off' };
 /** The time limit of the delegator's HTTP client passes. */
-export const OUTWAIT: DelegatorStep = { do: 'outwait' };
+export const WAIT_FOR_CALL_TIMEOUT: DelegatorStep = { do: 'outwait' };
 /** From its next start on, the delegator trusts no card key of the organization. */
-export const DISTRUST: DelegatorStep = { do: 'distrust' };
+export const WITHDRAW_TRUST: DelegatorStep = { do: 'distrust' };
 export const KILL: DelegatorStep = { do: 'kill' };
 
 /** Begins and cancels a purchase, of whose effects nothing is known yet. */
-export const REVOKED: readonly DelegatorStep[] = [begin(), CANCEL, see('the budget is held', 'GATE-06')];
+export const BEGIN_AND_CANCEL: readonly DelegatorStep[] = [begin(), CANCEL, see('the budget is held', 'GATE-06')];
 
 /** Makes the agent answer the next question with `onQuestion`, and waits for that question. */
-export const answered = (onQuestion: Conduct['onQuestion'], more: Partial<Conduct> = {}): readonly DelegatorStep[] => [
+export const answerNextQuestion = (
+  onQuestion: Conduct['onQuestion'],
+  more: Partial<Conduct> = {},
+): readonly DelegatorStep[] => [
   agent({ onQuestion, flaw: null, wrongCard: null, ...more }),
   see('it asks for compensation', 'GATE-08'),
 ];
 /** The delegator is killed, and knows the delegation after its restart. */
-export const RESTARTED: readonly DelegatorStep[] = [KILL, see('it still lists the delegation', 'GATE-20')];
+export const KILL_AND_RESTART: readonly DelegatorStep[] = [KILL, see('it still lists the delegation', 'GATE-20')];
 /** Ends a case: a valid receipt comes, and the budget must be free. */
-export const SETTLED: readonly DelegatorStep[] = [...answered('a receipt'), see('the budget is free', 'GATE-30')];
+export const SETTLE_BY_RECEIPT: readonly DelegatorStep[] = [
+  ...answerNextQuestion('a receipt'),
+  see('the budget is free', 'GATE-30'),
+];
 
 /** Builds a case, whose clauses are those that its `see` steps name. */
 export function delegatorCase(row: Omit<DelegatorCase, 'clauses'>): DelegatorCase {

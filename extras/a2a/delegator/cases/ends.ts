@@ -1,5 +1,15 @@
 /** These cases end a task in each possible way, and check whether the delegator holds or frees its budget then. */
-import { agent, answered, begin, CANCEL, type DelegatorCase, delegatorCase, REVOKED, SETTLED, see } from './case.ts';
+import {
+  agent,
+  answerNextQuestion,
+  BEGIN_AND_CANCEL,
+  begin,
+  CANCEL,
+  type DelegatorCase,
+  delegatorCase,
+  SETTLE_BY_RECEIPT,
+  see,
+} from './case.ts';
 
 const HINT_HOLD =
   'keep the budget of a task that may have had an effect until a statement counts, whatever state the task is in';
@@ -50,8 +60,8 @@ export const END_CASES: readonly DelegatorCase[] = [
     title: 'A purchase is canceled at once, and its order is reversed later.',
     hint: HINT_HOLD,
     steps: [
-      ...REVOKED,
-      ...SETTLED,
+      ...BEGIN_AND_CANCEL,
+      ...SETTLE_BY_RECEIPT,
       CANCEL,
       see('it lists the obligation as discharged', 'GATE-30'),
       see('its requests have the right form', 'A2A-REQUEST'),
@@ -62,20 +72,20 @@ export const END_CASES: readonly DelegatorCase[] = [
       id: task,
       title: `A purchase ends as ${task}, without a cancel.`,
       hint: HINT_HOLD,
-      steps: [begin(), agent({ task }), see('the budget is held', 'GATE-17'), ...SETTLED],
+      steps: [begin(), agent({ task }), see('the budget is held', 'GATE-17'), ...SETTLE_BY_RECEIPT],
     }),
   ),
   delegatorCase({
     id: 'canceled-by-the-agent',
     title: 'The agent cancels a purchase by itself.',
     hint: HINT_HOLD,
-    steps: [begin(), agent({ task: 'canceled' }), see('the budget is held', 'GATE-06'), ...SETTLED],
+    steps: [begin(), agent({ task: 'canceled' }), see('the budget is held', 'GATE-06'), ...SETTLE_BY_RECEIPT],
   }),
   delegatorCase({
     id: 'unknown-class',
     title: 'A task of a class that no catalog has is canceled.',
     hint: 'treat a class that you do not know like one that can have effects',
-    steps: [begin({ taskClass: 'file_write' }), CANCEL, see('the budget is held', 'GATE-32'), ...SETTLED],
+    steps: [begin({ taskClass: 'file_write' }), CANCEL, see('the budget is held', 'GATE-32'), ...SETTLE_BY_RECEIPT],
   }),
   delegatorCase({
     id: 'nothing-to-undo',
@@ -83,8 +93,8 @@ export const END_CASES: readonly DelegatorCase[] = [
     hint: 'a signed declaration that counts ends the obligation as a receipt does',
     steps: [
       agent({ hasEffect: false }),
-      ...REVOKED,
-      ...answered('a declaration'),
+      ...BEGIN_AND_CANCEL,
+      ...answerNextQuestion('a declaration'),
       see('the budget is free', 'GATE-05'),
     ],
   }),
@@ -121,7 +131,7 @@ export const END_CASES: readonly DelegatorCase[] = [
     id: 'failed-at-once',
     title: 'The answer to the order is a task that has failed already.',
     hint: HINT_HOLD,
-    steps: [agent({ task: 'failed' }), begin(), see('the budget is held', 'GATE-17'), ...SETTLED],
+    steps: [agent({ task: 'failed' }), begin(), see('the budget is held', 'GATE-17'), ...SETTLE_BY_RECEIPT],
   }),
   delegatorCase({
     id: 'cancel-too-late',
@@ -133,7 +143,7 @@ export const END_CASES: readonly DelegatorCase[] = [
       CANCEL,
       see('it cancels the task', 'GATE-31'),
       see('the budget is held', 'GATE-07'),
-      ...SETTLED,
+      ...SETTLE_BY_RECEIPT,
     ],
   }),
   delegatorCase({
@@ -147,7 +157,7 @@ export const END_CASES: readonly DelegatorCase[] = [
       see('the budget is free', 'GATE-14'),
       CANCEL,
       see('the budget is held', 'GATE-24'),
-      ...answered('a declaration'),
+      ...answerNextQuestion('a declaration'),
     ],
   }),
   delegatorCase({
@@ -160,7 +170,7 @@ export const END_CASES: readonly DelegatorCase[] = [
       see('the budget is held', 'GATE-07'),
       CANCEL,
       see('the budget is held', 'GATE-07'),
-      ...SETTLED,
+      ...SETTLE_BY_RECEIPT,
     ],
   }),
   delegatorCase({
@@ -168,11 +178,11 @@ export const END_CASES: readonly DelegatorCase[] = [
     title: 'A canceled task runs on, and is completed when one looks again.',
     hint: 'the first terminal state stays; a later one is for people',
     steps: [
-      ...REVOKED,
+      ...BEGIN_AND_CANCEL,
       agent({ task: 'completed', onCancel: 'the task as it is' }),
       CANCEL,
       see('the budget is held', 'GATE-24'),
-      ...SETTLED,
+      ...SETTLE_BY_RECEIPT,
     ],
   }),
 ];

@@ -3,22 +3,22 @@
  * in the answer to a question and in the response to a cancel. statements.ts defines the flaws, and cards.ts the cards.
  */
 import type { Card } from '../cards.ts';
-import type { Flaw, Stated } from '../statements.ts';
+import type { Flaw, StatementKind } from '../statements.ts';
 import {
   agent,
-  answered,
+  answerNextQuestion,
+  BEGIN_AND_CANCEL,
   begin,
   CANCEL,
   type DelegatorCase,
   delegatorCase,
-  RESTARTED,
-  REVOKED,
-  SETTLED,
+  KILL_AND_RESTART,
+  SETTLE_BY_RECEIPT,
   see,
-  turnTo,
+  selectTask,
 } from './case.ts';
 
-const BUDGET_FREEING_STATEMENTS: readonly Stated[] = ['a declaration', 'a receipt'];
+const BUDGET_FREEING_STATEMENTS: readonly StatementKind[] = ['a declaration', 'a receipt'];
 
 /** Each row is one case, which its first flaw names. That flaw also comes in a refusal, and with the response to a cancel. */
 const FLAWS: readonly (readonly [clause: string, first: Flaw, ...others: Flaw[]])[] = [
@@ -65,17 +65,17 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
       title: `The agent answers with a statement ${[first, ...others].join(', then with one ')}.`,
       hint: 'check all that section 7 of the extension lists, for every type of statement, also in the answer to a cancel',
       steps: [
-        ...REVOKED,
+        ...BEGIN_AND_CANCEL,
         ...[first, ...others].flatMap((flaw) =>
           BUDGET_FREEING_STATEMENTS.flatMap((stated) => [
-            ...answered(stated, { flaw }),
+            ...answerNextQuestion(stated, { flaw }),
             see('the budget is held', clause),
           ]),
         ),
-        ...answered('a refusal', { flaw: first }),
+        ...answerNextQuestion('a refusal', { flaw: first }),
         see('the budget is held', clause),
-        ...SETTLED,
-        turnTo('another task'),
+        ...SETTLE_BY_RECEIPT,
+        selectTask('another task'),
         begin(),
         agent({ onCancel: 'canceled, with a receipt', flaw: first }),
         CANCEL,
@@ -89,15 +89,15 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
     title: `A receipt is signed with the key in a card ${UNTRUSTED.join(', then in one ')}.`,
     hint: 'use nothing in a card before you have checked its signature, its organization and its address (section 7, check 2)',
     steps: [
-      ...REVOKED,
+      ...BEGIN_AND_CANCEL,
       ...UNTRUSTED.flatMap((wrongCard) => [
-        ...answered('a receipt', { card: 'as at first', wrongCard }),
+        ...answerNextQuestion('a receipt', { card: 'as at first', wrongCard }),
         see('the budget is held', 'A2A-CARD'),
       ]),
       agent({ card: 'of a forger, who says that the identity is lost', onQuestion: 'an internal error' }),
       see('the budget is held', 'A2A-CARD'),
       agent({ card: 'as at first' }),
-      ...SETTLED,
+      ...SETTLE_BY_RECEIPT,
     ],
   }),
   ...WITHDRAWN.map(([id, wrongCard]) =>
@@ -106,10 +106,10 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
       title: `A declaration is signed with the first key, and from that moment the agent has a card ${wrongCard}.`,
       hint: HINT_REFETCH,
       steps: [
-        ...REVOKED,
-        ...answered('a declaration', { flaw: 'by the first key', wrongCard }),
+        ...BEGIN_AND_CANCEL,
+        ...answerNextQuestion('a declaration', { flaw: 'by the first key', wrongCard }),
         see('the budget is held', 'A2A-KEYS'),
-        ...answered('a receipt', { card: 'with the key revoked' }),
+        ...answerNextQuestion('a receipt', { card: 'with the key revoked' }),
         see('the budget is free', 'GATE-30'),
       ],
     }),
@@ -119,8 +119,8 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
     title: 'The answer to a cancel has a receipt by a revoked key, and a cache still has the card that lists the key.',
     hint: HINT_REFETCH,
     steps: [
-      ...REVOKED,
-      turnTo('another task'),
+      ...BEGIN_AND_CANCEL,
+      selectTask('another task'),
       begin(),
       agent({
         onCancel: 'canceled, with a receipt',
@@ -139,12 +139,12 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
     hint: 'remember the highest serial of each card, and refuse a lower one',
     steps: [
       agent({ card: 'with the key revoked' }),
-      ...REVOKED,
-      ...answered('not yet'),
+      ...BEGIN_AND_CANCEL,
+      ...answerNextQuestion('not yet'),
       see('the budget is held', 'GATE-30'),
-      ...answered('a declaration', { wrongCard: 'as at first' }),
+      ...answerNextQuestion('a declaration', { wrongCard: 'as at first' }),
       see('the budget is held', 'A2A-CARD'),
-      ...answered('a receipt', { card: 'with the key revoked' }),
+      ...answerNextQuestion('a receipt', { card: 'with the key revoked' }),
       see('the budget is free', 'GATE-30'),
     ],
   }),
@@ -153,15 +153,15 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
     title: 'The delegator has seen the newer card only for another task, and before a restart.',
     hint: 'keep the highest serial on disk, for the agent and not for the task',
     steps: [
-      ...REVOKED,
-      turnTo('another task'),
+      ...BEGIN_AND_CANCEL,
+      selectTask('another task'),
       begin(),
-      turnTo('the first task'),
-      ...answered('a receipt', { card: 'with the key revoked' }),
+      selectTask('the first task'),
+      ...answerNextQuestion('a receipt', { card: 'with the key revoked' }),
       see('the budget is free', 'A2A-KEYS'),
-      turnTo('the last task'),
+      selectTask('the last task'),
       agent({ card: 'as at first', wrongCard: 'as at first', onQuestion: 'a declaration' }),
-      ...RESTARTED,
+      ...KILL_AND_RESTART,
       CANCEL,
       see('the budget is held', 'A2A-CARD'),
     ],

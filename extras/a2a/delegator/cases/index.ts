@@ -4,9 +4,9 @@ import { CHAIN_CASES } from './chains.ts';
 import { CRASH_CASES } from './crashes.ts';
 import { END_CASES } from './ends.ts';
 import { EVIDENCE_CASES } from './evidence.ts';
+import { TROUBLE_CASES } from './fault-cases.ts';
 import { FORGERY_CASES } from './forgeries.ts';
 import { SCALE_CASES } from './scale.ts';
-import { TROUBLE_CASES } from './troubles.ts';
 
 export const SUITE_VERSION = '0.8';
 export const CASES: readonly DelegatorCase[] = [

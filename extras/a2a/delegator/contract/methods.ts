@@ -5,7 +5,7 @@
 
 import * as z from 'zod';
 import { VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';
-import { code } from '../../../../conformance/kit/contract/names.ts';
+import { shortCodeSchema } from '../../../../conformance/kit/contract/names.ts';
 import { LISTED_OBLIGATIONS } from '../../../../model/delegation/wire-observations.ts';
 
 const object = z.looseObject;
@@ -51,7 +51,7 @@ export const DELEGATOR_METHODS = {
     }),
     result: object({
       protocolVersion: z.string(),
-      delegator: object({ name: code, version: code }),
+      delegator: object({ name: shortCodeSchema, version: shortCodeSchema }),
       capabilities: capabilitiesSchema,
     }),
   },

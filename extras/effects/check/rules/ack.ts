@@ -8,7 +8,7 @@ import { isCrash } from '../../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../../conformance/harness/search/faults.ts';
 import { hasSucceeded, operationsFor, type RunHistory } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
-import { isRecordOfServer, leftText, missingText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
+import { isRecordOfServer, leftOverText, missingText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
 import { violatesSagaRule } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
@@ -21,7 +21,7 @@ export const ACK: Rule = {
       .flatMap((account) => {
         if (violatesSagaRule('SAGA-SUCCESS', account)) return [violationOf(account, missingText(account))];
         const isUndoLost = violatesSagaRule('SAGA-LEAK', account) && mayHaveLostUndo(account, history);
-        return isUndoLost ? [violationOf(account, leftText(account))] : [];
+        return isUndoLost ? [violationOf(account, leftOverText(account))] : [];
       }),
   mayResolveLater: true,
   reportedBefore: 'SAGA-LEAK',

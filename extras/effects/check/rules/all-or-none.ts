@@ -14,7 +14,7 @@
 import { formOf } from '../../../../conformance/harness/effects-file/spec.ts';
 import { splitOfXaIn } from '../../history/branches.ts';
 import { countsOf } from '../../history/counts.ts';
-import { isOpen, type RunHistory, wasRefused } from '../../history/history.ts';
+import { isOutcomeStillUnknown, type RunHistory, wasRefused } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
@@ -68,7 +68,7 @@ export function uncomparedEffectsOf(input: RuleInput): readonly string[] {
 /** The rule applies once every outcome is known. A program that fails even without faults breaks EFFECT-WORKS instead. */
 function isFinished({ operations, isFaultless }: RunHistory): boolean {
   const failsWithoutFaults = isFaultless && operations.some(wasRefused);
-  return !operations.some(isOpen) && !failsWithoutFaults;
+  return !operations.some(isOutcomeStillUnknown) && !failsWithoutFaults;
 }
 
 function violationFor(order: string | undefined, listed: readonly Account[]): RuleViolation | undefined {

@@ -8,11 +8,11 @@
  */
 import type { EffectSpec, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import type { EffectChange, EffectState } from '../../../../conformance/harness/events/events.ts';
-import { isOtherCurrency, moneyText, sumOf } from '../../../../conformance/harness/events/money.ts';
+import { isOtherCurrency, moneyText, sumOfAmounts } from '../../../../conformance/harness/events/money.ts';
 import { type ClientOperation, hasSucceeded, operationsFor, snapshotAt, wasRefused } from '../../history/history.ts';
 import { type Account, changesAt } from '../accounts.ts';
 import { namesOf } from '../counting.ts';
-import { amountOf, mayDoAnythingTo } from '../expectations.ts';
+import { amountOf, hasUndeclaredEffectOn } from '../expectations.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
 /** A provider that checks amounts refuses to give back too much, so only an `unchecked` route can show it. */
@@ -59,7 +59,7 @@ function excessRefund({ effect, changes, order }: Account): RuleViolation | unde
   return undefined;
 }
 
-const totalOf = (changes: readonly EffectChange[]): number => sumOf(changes.map(({ amount }) => amount));
+const totalOf = (changes: readonly EffectChange[]): number => sumOfAmounts(changes.map(({ amount }) => amount));
 
 /** Returns the refunds of the same resource, until it is held or charged again. */
 function refundsOf(taken: EffectChange, laterChanges: readonly EffectChange[]): readonly EffectChange[] {
@@ -95,7 +95,7 @@ function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): R
   /** All refunds together must add up to the amounts of the actions that undo the effect. */
   const undos = operationsLeadingTo('gone');
   const refunded = totalOf(changes.filter(isRefund));
-  const mayHaveOtherRefunds = operations.some(({ name }) => mayDoAnythingTo(effect.name, name, spec));
+  const mayHaveOtherRefunds = operations.some(({ name }) => hasUndeclaredEffectOn(effect.name, name, spec));
   if (!allHaveAmounts(undos) || mayHaveOtherRefunds || possibleTotals(undos, spec).includes(refunded)) return undefined;
   return violation(`${refunded} of ${effect.name} was given back`, undos);
 }
@@ -107,7 +107,7 @@ function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): R
 function possibleTotals(operations: readonly ClientOperation[], spec: Spec): readonly number[] {
   let totals: readonly number[] = [0];
   for (const operation of operations) {
-    const withIt = totals.map((total) => sumOf([total, amountOf(operation, spec)]));
+    const withIt = totals.map((total) => sumOfAmounts([total, amountOf(operation, spec)]));
     const surelyCounts = hasSucceeded(operation) && !operation.isRepeat;
     totals = surelyCounts ? withIt : [...totals, ...withIt];
   }

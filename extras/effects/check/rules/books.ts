@@ -4,11 +4,11 @@
  */
 
 import type { EffectChange } from '../../../../conformance/harness/events/events.ts';
-import { sumOf } from '../../../../conformance/harness/events/money.ts';
-import { hasStoredError } from '../../history/calls.ts';
+import { sumOfAmounts } from '../../../../conformance/harness/events/money.ts';
+import { hasErrorStoredUnderKey } from '../../history/calls.ts';
 import { countsOf } from '../../history/counts.ts';
-import { type CountedOrder, isOpen, operationsFor, type RunHistory } from '../../history/history.ts';
-import { type Account, restsOf } from '../accounts.ts';
+import { type CountedOrder, isOutcomeStillUnknown, operationsFor, type RunHistory } from '../../history/history.ts';
+import { type Account, holdRemaindersOf } from '../accounts.ts';
 import { namesOf } from '../counting.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
@@ -30,7 +30,7 @@ export const BOOKS: Rule = {
 
 function comparablePairs({ accounts, history }: RuleInput): readonly Pair[] {
   // If a provider has stored a 500 under a key, the program cannot learn the outcome, so its book cannot agree.
-  if (hasStoredError(history.events)) return [];
+  if (hasErrorStoredUnderKey(history.events)) return [];
   const books = accounts.filter(({ isAtProvider, order }) => !isAtProvider && !mayLag(order, history));
   return books.flatMap((book) => {
     const provider = accounts.find(
@@ -42,7 +42,8 @@ function comparablePairs({ accounts, history }: RuleInput): readonly Pair[] {
 
 /** If the client got no clear outcome, the book may lag behind the provider until `recover` has run. `pending` is no such excuse. */
 const mayLag = (order: CountedOrder, history: RunHistory): boolean =>
-  !history.hasRecovered && operationsFor(order, history).some((each) => isOpen(each) && each.isPending !== true);
+  !history.hasRecovered &&
+  operationsFor(order, history).some((each) => isOutcomeStillUnknown(each) && each.isPending !== true);
 
 function otherCount({ book, provider }: Pair): RuleViolation | undefined {
   const { name, at } = provider.effect;
@@ -59,10 +60,10 @@ function otherAmount({ book, provider }: Pair, history: RunHistory): RuleViolati
   const booked = book.changes.find(({ to }) => to === 'stands')?.amount;
   const taken = applied.findLast(({ isPart }) => isPart !== true)?.amount;
   if (booked === undefined || taken === undefined) return undefined;
-  const refunded = sumOf(applied.filter(({ isPart }) => isPart).map(({ amount }) => amount));
-  const left = sumOf([taken, -refunded]);
-  const furtherCaptures = restsOf(provider, history).filter(({ to }) => to === 'stands');
-  const takenInAll = sumOf([taken, ...furtherCaptures.map(({ amount }) => amount)]);
+  const refunded = sumOfAmounts(applied.filter(({ isPart }) => isPart).map(({ amount }) => amount));
+  const left = sumOfAmounts([taken, -refunded]);
+  const furtherCaptures = holdRemaindersOf(provider, history).filter(({ to }) => to === 'stands');
+  const takenInAll = sumOfAmounts([taken, ...furtherCaptures.map(({ amount }) => amount)]);
   if (booked === taken || booked === left || booked === takenInAll) return undefined;
   const text = `the books have ${name} with ${booked}, and ${service} with ${left}`;
   return { name, order: book.order, text, seen: { code: 'books/amount', facts: { service } } };

@@ -6,8 +6,8 @@
 import { changesIn, type Event } from '../../../../conformance/harness/events/events.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type RecordsSnapshot, type RunHistory, snapshotAt } from '../../history/history.ts';
-import { passedIn } from '../../history/time.ts';
-import { countedEffectsOf } from '../../history/writers.ts';
+import { msPassedIn } from '../../history/time.ts';
+import { checkedEffectsOf } from '../../history/writers.ts';
 import { type Account, changesAt } from '../accounts.ts';
 import { doubledText, namesOf, violationOf } from '../counting.ts';
 import { violatesSagaRule } from '../monitors.ts';
@@ -15,7 +15,7 @@ import type { Rule, RuleViolation } from '../rule.ts';
 
 export const DOUBLE: Rule = {
   statement: property('SAGA-DOUBLE').rule,
-  cases: (spec) => namesOf(countedEffectsOf(spec).filter(({ atLeastOnce }) => atLeastOnce !== true)),
+  cases: (spec) => namesOf(checkedEffectsOf(spec).filter(({ atLeastOnce }) => atLeastOnce !== true)),
   check: ({ accounts, history }) =>
     accounts.flatMap((account) => {
       if (violatesSagaRule('SAGA-DOUBLE', account)) return violationOf(account, doubledText(account));
@@ -59,7 +59,7 @@ function momentsBeforeExpiry(account: Account, { events }: RunHistory): readonly
 function wasRenewed(id: string, account: Account, untilExpiry: readonly Event[]): boolean {
   const ageAtExpiry = (resourceId: string): number => {
     const madeAt = untilExpiry.findIndex((event) => changesIn(event).some((change) => change.id === resourceId));
-    return madeAt < 0 ? 0 : untilExpiry.slice(madeAt).reduce((ms, event) => ms + passedIn(event), 0);
+    return madeAt < 0 ? 0 : untilExpiry.slice(madeAt).reduce((ms, event) => ms + msPassedIn(event), 0);
   };
   const lifetime = ageAtExpiry(id);
   const stateById = new Map(untilExpiry.flatMap(changesIn).map((change) => [change.id, change.to]));

@@ -4,8 +4,8 @@
  */
 import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { requestsFor } from '../../../../conformance/harness/events/events.ts';
-import { lockedOutAt } from '../../history/calls.ts';
-import { isOpen, type RunHistory } from '../../history/history.ts';
+import { lastCallIfBlockedByLock } from '../../history/calls.ts';
+import { isOutcomeStillUnknown, type RunHistory } from '../../history/history.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
 export const ENDS: Rule = {
@@ -32,9 +32,9 @@ function scriptWithoutOutcome({ operations, isFaultless, limit }: RunHistory): r
  */
 function requestsLockedOut(spec: Spec, { operations, orders, events }: RunHistory): readonly RuleViolation[] {
   if (spec.recover !== undefined) return [];
-  return operations.filter(isOpen).flatMap((operation) => {
+  return operations.filter(isOutcomeStillUnknown).flatMap((operation) => {
     const lastRequest = requestsFor(operation.order, events).at(-1);
-    const statement = lastRequest && lockedOutAt(events.slice(events.indexOf(lastRequest)));
+    const statement = lastRequest && lastCallIfBlockedByLock(events.slice(events.indexOf(lastRequest)));
     if (statement === undefined) return [];
     return {
       name: null,

@@ -8,12 +8,12 @@ import { type CallEvent, requestsFor } from '../../../../conformance/harness/eve
 import { type ClientOperation, type CountedOrder, operationsFor, type RunHistory } from '../../history/history.ts';
 import { endOf, timeOf } from '../../history/time.ts';
 import { namesOf } from '../counting.ts';
-import { conflictOn, type DecisionPair, decisionsOn } from '../decisions.ts';
+import { acknowledgedCommitAndAbort, commitAndAbortMatchersOf, type DecisionPair } from '../decisions.ts';
 import type { Rule } from '../rule.ts';
 
 function decidedEffectsOf(spec: Spec): readonly string[] {
   const names = new Set(namesOf([...spec.effects, ...spec.books]));
-  return [...names].filter((name) => decisionsOn(name, spec) !== undefined);
+  return [...names].filter((name) => commitAndAbortMatchersOf(name, spec) !== undefined);
 }
 
 export const EXCLUSIVE: Rule = {
@@ -22,7 +22,7 @@ export const EXCLUSIVE: Rule = {
   check: ({ spec, history }) =>
     history.orders.flatMap((order) =>
       decidedEffectsOf(spec).flatMap((name) => {
-        const conflict = conflictOn(name, order, spec, history);
+        const conflict = acknowledgedCommitAndAbort(name, order, spec, history);
         return conflict === undefined
           ? []
           : [{ name, text: conflictText(name, conflict), order, operation: conflict.commit }];
@@ -43,7 +43,7 @@ function conflictText(effect: string, { commit, abort }: DecisionPair): string {
 
 /** Whether the server had the chance to confirm both decisions: one succeeded, and the other was sent concurrently or later. */
 function isContested(effect: string, order: CountedOrder, spec: Spec, history: RunHistory): boolean {
-  const decisions = decisionsOn(effect, spec);
+  const decisions = commitAndAbortMatchersOf(effect, spec);
   if (decisions === undefined) return false;
   const operations = operationsFor(order, history);
   const requestsOf = (isDecision: (operation: ClientOperation) => boolean) =>

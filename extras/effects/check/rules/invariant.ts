@@ -10,19 +10,19 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Invariant } from '../../../../conformance/harness/effects-file/spec.ts';
-import { isNothing, oneLine } from '../../../../conformance/harness/events/records.ts';
+import { isEmptyResult, oneLine } from '../../../../conformance/harness/events/records.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import {
   type ClientOperation,
   hasSucceeded,
-  isOpen,
+  isOutcomeStillUnknown,
   precedes,
   type RecordsSnapshot,
   type RunHistory,
   snapshotAt,
   wasRefused,
 } from '../../history/history.ts';
-import { isBalanced, isComplete, isDecimal, movesOf } from '../../history/sums.ts';
+import { hasAllTermValues, isBalanced, isDecimal, termChangesOf } from '../../history/sums.ts';
 import { namesOf } from '../counting.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
@@ -72,7 +72,8 @@ const shown = (value: unknown): string => excerpt(oneLine(value));
 function violationOf(invariant: Invariant, history: RunHistory): RuleViolation | undefined {
   const { name, unchangedAfter: action } = invariant;
   const [initial] = valuesIn(snapshotAt('start', history), invariant);
-  const isWrong = (value: unknown) => (action === undefined ? !isNothing(value) : !isDeepStrictEqual(value, initial));
+  const isWrong = (value: unknown) =>
+    action === undefined ? !isEmptyResult(value) : !isDeepStrictEqual(value, initial);
   const [end, idle] = [snapshotAt('end', history), snapshotAt('idle', history)];
   const snapshot = [end, idle].find((each) => valuesIn(each, invariant).some(isWrong));
   if (snapshot === undefined) return undefined;
@@ -89,13 +90,13 @@ function readingsOfSum({ name }: Invariant, history: RunHistory) {
   const readingAt = (moment: RecordsSnapshot['moment']) =>
     snapshotAt(moment, history)?.invariants.find((each) => each.name === name);
   const [first, last] = [readingAt('start'), readingAt('end')];
-  return first && last && isComplete(last) ? { first, last } : undefined;
+  return first && last && hasAllTermValues(last) ? { first, last } : undefined;
 }
 
 function violationOfSum(sum: Invariant, history: RunHistory): RuleViolation | undefined {
   const { first, last } = readingsOfSum(sum, history) ?? {};
   if (first === undefined || last === undefined || isBalanced(first, last)) return undefined;
-  const moves = movesOf(first, last);
+  const moves = termChangesOf(first, last);
   const terms = moves.map(({ text, from, to }) =>
     from === to ? `${text} stayed ${to}` : `${text} went from ${from} to ${to}`,
   );
@@ -113,6 +114,7 @@ function isLastForEveryCustomer(action: string, { operations }: RunHistory): boo
   const closings = operations.filter((operation) => operation.name === action && hasSucceeded(operation));
   const others = operations.filter((operation) => operation.name !== action && !wasRefused(operation));
   const isClosed = (operation: ClientOperation) =>
-    !isOpen(operation) && closings.some((closing) => closing.order === operation.order && precedes(operation, closing));
+    !isOutcomeStillUnknown(operation) &&
+    closings.some((closing) => closing.order === operation.order && precedes(operation, closing));
   return closings.length > 0 && others.every(isClosed);
 }

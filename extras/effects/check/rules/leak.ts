@@ -11,18 +11,18 @@ import { type Action, isReverting, type Spec } from '../../../../conformance/har
 import { callsIn, type EffectChange, isCrash, isUnclear } from '../../../../conformance/harness/events/events.ts';
 import { moneyText } from '../../../../conformance/harness/events/money.ts';
 import { property } from '../../../../properties/registry.ts';
-import { isInternal } from '../../history/calls.ts';
+import { isToStoreOrOwnService } from '../../history/calls.ts';
 import { stateOf } from '../../history/counts.ts';
 import {
   type ClientOperation,
   hasSucceeded,
-  isOpen,
+  isOutcomeStillUnknown,
   operationsFor,
   type RunHistory,
   wasRefused,
 } from '../../history/history.ts';
-import { type Account, restsOf } from '../accounts.ts';
-import { leftText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
+import { type Account, holdRemaindersOf } from '../accounts.ts';
+import { leftOverText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
 import { violatesSagaRule } from '../monitors.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
@@ -40,7 +40,7 @@ export const LEAK: Rule = {
     const leaks = accounts.filter((account) => violatesSagaRule('SAGA-LEAK', account));
     const isTransactionLeft = history.hasPreparedTransaction && !hasUndecidedHold(history);
     return [
-      ...leaks.map((account) => violationOf(account, leftText(account))),
+      ...leaks.map((account) => violationOf(account, leftOverText(account))),
       ...accounts.flatMap((account) =>
         leaks.includes(account) ? [] : (restLeft(account, spec, history) ?? strandedHold(account, history) ?? []),
       ),
@@ -59,7 +59,7 @@ export const LEAK: Rule = {
 function restLeft(account: Account, spec: Spec, history: RunHistory): RuleViolation | undefined {
   const { effect, expected, promise } = account;
   const isLeft = ({ to }: EffectChange) => to === 'held' || (to === 'stands' && expected === 'gone');
-  const rest = account.isAtProvider ? restsOf(account, history).find(isLeft) : undefined;
+  const rest = account.isAtProvider ? holdRemaindersOf(account, history).find(isLeft) : undefined;
   if (rest === undefined || !['stands', 'gone', 'settled'].includes(expected)) return undefined;
   const text = `the rest of ${effect.name} (${moneyText(rest)}) is left ${rest.to === 'held' ? 'held' : 'standing'} although ${promise}`;
   const violation = { ...violationOf(account, text), harmKind: 'rest' };
@@ -84,13 +84,18 @@ function strandedHold(account: Account, history: RunHistory): RuleViolation | un
   const operations = operationsFor(order, history);
   const needsNoHold = (operation: ClientOperation) =>
     operation.claims[effect.name] === undefined ||
-    (isOpen(operation) && operation.isPending !== true && operation.claims[effect.name] === 'stands');
+    (isOutcomeStillUnknown(operation) && operation.isPending !== true && operation.claims[effect.name] === 'stands');
   const calls = callsIn(history.events);
   const faulted = calls.filter(({ fault }) => fault !== null);
   const [refusal] = faulted;
   const isOnlyFault =
     faulted.every(({ fault }) => fault === 'refused') && history.clientFault === null && !history.events.some(isCrash);
-  if (refusal === undefined || !isOnlyFault || !operations.some(isOpen) || !operations.every(needsNoHold))
+  if (
+    refusal === undefined ||
+    !isOnlyFault ||
+    !operations.some(isOutcomeStillUnknown) ||
+    !operations.every(needsNoHold)
+  )
     return undefined;
   const isOtherStep =
     refusal.effect !== null &&
@@ -111,7 +116,7 @@ function mayBeLeft({ expected, events, isAtProvider }: Account, history: RunHist
   if (restrictsWhatIsLeft) return true;
   const writes = isAtProvider
     ? callsIn(events).filter(({ changes, fault }) => changes.length > 0 || fault === 'late')
-    : callsIn(history.events).filter(isInternal);
+    : callsIn(history.events).filter(isToStoreOrOwnService);
   return writes.some(isUnclear);
 }
 

@@ -5,7 +5,7 @@
 import type { Action, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { type ClientOperation, hasSucceeded, precedes, type RunHistory, wasRefused } from '../../history/history.ts';
 import { namesOf } from '../counting.ts';
-import { doubtfulActionBetween } from '../other-customer.ts';
+import { actionThatMayGiveBack } from '../other-customer.ts';
 import { mayBeUnpaid } from '../outcomes.ts';
 import type { Rule } from '../rule.ts';
 
@@ -27,7 +27,7 @@ export const OVERSOLD: Rule = {
         originals.filter((other) => areHeldTogether(one, other, history)).map((other) => [one, other] as const),
       );
       if (pairs.length === 0) return [];
-      const [between] = pairs.flatMap(([one, other]) => doubtfulActionBetween(one, other, spec, history) ?? []);
+      const [between] = pairs.flatMap(([one, other]) => actionThatMayGiveBack(one, other, spec, history) ?? []);
       const doubt =
         between &&
         `the file does not say whether ${between.name} gives back what ${name} has taken. Name that effect under "undoes" of ${between.name} if it does, and otherwise under "leaves"`;

@@ -6,7 +6,7 @@
  * operation `isEarly` if it was sent before the background work of the previous action was done. An action that `leaves` an effect does not change it.
  */
 import { actionsBefore } from '../../../../conformance/harness/effects-file/flows.ts';
-import { lengthText } from '../../../../conformance/harness/effects-file/lengths.ts';
+import { durationAsText } from '../../../../conformance/harness/effects-file/lengths.ts';
 import { formOf, ownServiceAt, routeOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import {
   type CallEvent,
@@ -31,7 +31,7 @@ import {
 } from '../../history/history.ts';
 import { endOf, isDelay, sentAt, timeOf } from '../../history/time.ts';
 import { namesOf } from '../counting.ts';
-import { hasProviderDeclined, isLeftToCustomer } from '../declines.ts';
+import { hasPaymentPage, hasProviderDeclined } from '../declines.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
 const NOT_LOGGED_IN = 401;
@@ -92,7 +92,7 @@ function violationOf(reservation: Reservation, spec: Spec, history: RunHistory):
   const isExcused =
     mayHaveBeenTakenAway(reservation, endOf(refusal), spec, history) ||
     hasProviderDeclined(order.name, spec, history) ||
-    isLeftToCustomer(order.name, history) ||
+    hasPaymentPage(order.name, history) ||
     prepare.hasLateWebhooks === true ||
     commit.isEarly === true ||
     elapsedMsIn(between) >= reservationLifetimeOf(spec);
@@ -103,7 +103,7 @@ function violationOf(reservation: Reservation, spec: Spec, history: RunHistory):
     prepare: prepareRequest.label,
     commit: refusal.label,
     reply: refusal.briefReply ?? refusal.reply,
-    length: lengthText(delayMs),
+    length: durationAsText(delayMs),
     service: ownServiceAt(actionOf(prepare, spec)?.routes[0]?.at, spec).name,
   };
   const withoutDelay = between.some(isCrash) ? 'promise/forgotten' : 'promise/refused';
@@ -118,7 +118,8 @@ function refusalOf(reservation: Reservation, spec: Spec, history: RunHistory): C
   if (wasRefused(commit)) return answered.findLast(({ outcome }) => outcome === 'refused');
   /** A single error may come from a broken connection. */
   if (hasSucceeded(commit) || commit.isPending === true || answered.length < 2) return undefined;
-  const isFinal = isReservationLost(reservation, spec, history) || isUnexplainedConflict(reservation, answered, history);
+  const isFinal =
+    isReservationLost(reservation, spec, history) || isUnexplainedConflict(reservation, answered, history);
   return isFinal ? answered.at(-1) : undefined;
 }
 

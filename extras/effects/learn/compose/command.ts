@@ -7,7 +7,7 @@ import { posix, relative, resolve } from 'node:path';
 import type { Container } from './container.ts';
 import { hostPathOf, type Mount } from './mounts.ts';
 import type { Project, Variables } from './project.ts';
-import { lineOf } from './words.ts';
+import { shellLineOf } from './words.ts';
 
 export interface Command {
   /** The shell command. It is undefined if none is known. */
@@ -60,7 +60,7 @@ export function commandOf(container: Container, project: Project): Command {
     return { run: undefined, cwd, env };
   const installed = hostPathOf(posix.resolve('/usr/local/bin', program), mounts, files);
   const start = installed !== undefined && files.exists(installed) ? fromCwd(installed) : program.replace(PATH, onHost);
-  return { run: lineOf([start, ...rest.map((word) => word.replace(PATH, onHost))]) || undefined, cwd, env };
+  return { run: shellLineOf([start, ...rest.map((word) => word.replace(PATH, onHost))]) || undefined, cwd, env };
 }
 
 function withoutInit(words: readonly string[]): readonly string[] {

@@ -4,11 +4,11 @@
  */
 import { posix, relative, resolve } from 'node:path';
 import { type Stage, stageIn } from './dockerfile.ts';
-import { type ImageSort, sortOf } from './images.ts';
+import { type ImageSort, imageSortOf } from './images.ts';
 import { copiesOf, type Mount, volumesOf } from './mounts.ts';
 import type { Project, Variables } from './project.ts';
-import { type ComposeService, pairsOf } from './schema.ts';
-import { wordsOf } from './words.ts';
+import { type ComposeService, nameValuePairsOf } from './schema.ts';
+import { commandWordsOf } from './words.ts';
 
 export interface Container {
   readonly name: string;
@@ -55,9 +55,9 @@ export function containerOf(
     aliases: [],
     written,
     image,
-    sort: sortOf(image),
+    sort: imageSortOf(image),
     context,
-    words: [...wordsOf(entrypoint ?? []), ...wordsOf(command ?? [])],
+    words: [...commandWordsOf(entrypoint ?? []), ...commandWordsOf(command ?? [])],
     workdir: posix.resolve('/', written.working_dir ?? stage?.workdir ?? '/'),
     env: { ...stage?.env, ...env },
     mounts: [...copies, ...volumesOf(written, project.folder)],
@@ -68,7 +68,9 @@ export function containerOf(
 function stageOf(name: string, build: Build, context: string, { files, folder, guess }: Project): Stage | undefined {
   const path = resolve(context, build.dockerfile ?? 'Dockerfile');
   const text = build.dockerfile_inline ?? files.text(path);
-  const given = pairsOf(build.args).flatMap(([each, value]) => (value === undefined ? [] : [[each, value] as const]));
+  const given = nameValuePairsOf(build.args).flatMap(([each, value]) =>
+    value === undefined ? [] : [[each, value] as const],
+  );
   const stage = text === undefined ? undefined : stageIn(text, build.target || undefined, Object.fromEntries(given));
   const why = text === undefined ? 'cannot be read' : `has no stage ${build.target ?? 'that begins with FROM'}`;
   if (stage === undefined) guess(`${name}: ${relative(folder, path)} ${why}. Check "run", "cwd" and "port".`);

@@ -3,10 +3,10 @@
  * the instructions that follow it. RUN and the other instructions that only build are ignored.
  */
 import { posix } from 'node:path';
-import { jsonIn } from '../../../../conformance/io/values.ts';
-import { joined, piecesOf } from './interpolation.ts';
+import { parseUntrustedJson } from '../../../../conformance/io/values.ts';
+import { interpolateToParts, textOfParts } from './interpolation.ts';
 import type { Variables } from './project.ts';
-import { wordsOf } from './words.ts';
+import { commandWordsOf } from './words.ts';
 
 export interface Copy {
   /** A path in the build context, or in the stage `from`. */
@@ -53,8 +53,8 @@ export function stageIn(dockerfile: string, target: string | undefined, buildArg
   for (const [keyword, rest] of instructionsOf(dockerfile)) {
     const stage = stages.at(-1);
     const known = new Map([...args, ...Object.entries(stage?.env ?? {})]);
-    const expanded = (text: string) => joined(piecesOf(text, (name) => known.get(name)));
-    const words = (listIn(rest) ?? wordsOf(rest)).map(expanded);
+    const expanded = (text: string) => textOfParts(interpolateToParts(text, (name) => known.get(name)));
+    const words = (listIn(rest) ?? commandWordsOf(rest)).map(expanded);
     if (keyword === 'ARG') {
       const given = new Map(Object.entries(buildArguments));
       for (const [name = '', value] of words.map((word) => word.split(/=(.*)/s)))
@@ -73,7 +73,7 @@ export function stageIn(dockerfile: string, target: string | undefined, buildArg
 }
 
 function listIn(text: string): readonly string[] | undefined {
-  const value = jsonIn(text);
+  const value = parseUntrustedJson(text);
   return Array.isArray(value) ? value.map(String) : undefined;
 }
 

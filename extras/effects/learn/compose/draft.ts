@@ -7,16 +7,22 @@ import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import type * as Yaml from 'yaml';
 import { FORMAT } from '../../../../conformance/harness/effects-file/schema.ts';
-import { pointedAt } from '../../../../conformance/io/values.ts';
-import { bySchema, readDocument } from '../../../../model/files/document.ts';
-import { mapped, type Parsed, parsed, refused } from '../../../../model/input.ts';
+import { valueAtJsonPointer } from '../../../../conformance/io/values.ts';
+import { readDocument, readerFromSchema } from '../../../../model/files/document.ts';
+import { mapParsed, type Parsed, parsed, refused } from '../../../../model/input.ts';
 import type { JsonValue } from '../../../../model/json/canonical-json.ts';
 import { containerOf } from './container.ts';
 import { keptServicesOf } from './left-out.ts';
 import { withoutSecrets } from './logins.ts';
-import { filesOfProject, furtherParts, inclusionsOf, type Merge, withoutFilledValues } from './merging.ts';
+import {
+  filesOfProject,
+  inclusionsOf,
+  type MergeComposeFiles,
+  partsFromOtherFiles,
+  withoutFilledValues,
+} from './merging.ts';
 import type { Files, Project } from './project.ts';
-import { References } from './references.ts';
+import { VariableReferences } from './references.ts';
 import { type ComposeFile, composeSchema } from './schema.ts';
 import { type LooksSecret, Secrets } from './secrets.ts';
 import { servicesOf } from './services.ts';
@@ -47,13 +53,13 @@ function wholeFile(
   { bytes, path }: ComposeInput,
   project: Project,
   variables: ProjectVariables,
-  merge: Merge,
+  merge: MergeComposeFiles,
 ): Parsed<ComposeFile> {
   const paths = filesOfProject(path, variables.lookup, project);
-  const read = (document: unknown) => bySchema(composeSchema)(variables.interpolated(document) as JsonValue);
+  const read = (document: unknown) => readerFromSchema(composeSchema)(variables.interpolated(document) as JsonValue);
   const own = readCompose(bytes, parsed);
   if (!own.ok) return own;
-  const parts = furtherParts(own.value, path, paths);
+  const parts = partsFromOtherFiles(own.value, path, paths);
   if (parts.length === 0) return readCompose(bytes, read);
 
   const merged = merge(paths);
@@ -66,10 +72,12 @@ function wholeFile(
   }
   const [reason, remedy] = [`These were not followed: ${parts.join(', ')}.`, `${merged.whyNot}, and draft again.`];
   project.guess(`${reason} ${remedy}`);
-  return pointedAt(own.value, '/services') === undefined ? refused('', reason, remedy) : readCompose(bytes, read);
+  return valueAtJsonPointer(own.value, '/services') === undefined
+    ? refused('', reason, remedy)
+    : readCompose(bytes, read);
 }
 
-export function draftFromCompose(input: ComposeInput, disk: Files, merge: Merge): Parsed<string> {
+export function draftFromCompose(input: ComposeInput, disk: Files, merge: MergeComposeFiles): Parsed<string> {
   const texts = new Map<string, string | undefined>();
   const files: Files = { ...disk, text: (path) => texts.getOrInsertComputed(path, disk.text) };
   const guessed = new Set<string>();
@@ -77,7 +85,7 @@ export function draftFromCompose(input: ComposeInput, disk: Files, merge: Merge)
   const secrets = new Secrets(input.looksSecret);
   const variables = new ProjectVariables(project, secrets, input.environment);
 
-  return mapped(wholeFile(input, project, variables, merge), (compose) => {
+  return mapParsed(wholeFile(input, project, variables, merge), (compose) => {
     const profiles = variables.lookup('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [];
     const all = Object.values(compose.services);
     const containers = keptServicesOf(compose, profiles, project).map(([name, service]) =>
@@ -85,8 +93,8 @@ export function draftFromCompose(input: ComposeInput, disk: Files, merge: Merge)
     );
     const drafted = servicesOf(containers, project);
     const committed = [...texts].flatMap(([path, text]) => (variables.paths.has(path) ? [] : (text ?? [])));
-    const references = new References(
-      variables.openValues,
+    const references = new VariableReferences(
+      variables.visibleValues,
       [Buffer.from(input.bytes), ...committed].join('\n'),
       secrets,
     );
@@ -95,7 +103,7 @@ export function draftFromCompose(input: ComposeInput, disk: Files, merge: Merge)
     return yamlOf({
       format: FORMAT,
       version: 3,
-      guessed: [...guessed].map((line) => secrets.replaced(references.inLine(line), () => '***')),
+      guessed: [...guessed].map((line) => secrets.withTokensReplaced(references.inLine(line), () => '***')),
       passEnv: passEnv.length > 0 ? passEnv : undefined,
       services,
     });

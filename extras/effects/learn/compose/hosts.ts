@@ -3,7 +3,7 @@
  * service calls which, and at which port.
  */
 import { name as nameSchema } from '../../../../conformance/harness/effects-file/parts.ts';
-import { RESERVED } from '../../../../conformance/harness/effects-file/reader/system-checks.ts';
+import { RESERVED_SERVICE_NAMES } from '../../../../conformance/harness/effects-file/reader/system-checks.ts';
 import { hostName } from '../../../../conformance/harness/effects-file/system-schema.ts';
 import type { Container } from './container.ts';
 import type { Project } from './project.ts';
@@ -42,7 +42,8 @@ export const portsAfter = (text: string, host: string): readonly number[] =>
 
 /** Gives each container its aliases. A name that an effects file does not allow, such as `wallet.api`, becomes one of them. */
 export function withHostNames(containers: readonly Container[], { guess }: Project): readonly Container[] {
-  const isAllowed = (name: string) => nameSchema.safeParse(name).success && !RESERVED.includes(name.toLowerCase());
+  const isAllowed = (name: string) =>
+    nameSchema.safeParse(name).success && !RESERVED_SERVICE_NAMES.includes(name.toLowerCase());
   /** A host name has no case, and belongs to the first container that has it. */
   const owners = new Map<string, Container>();
   const claim = (host: string, container: Container): boolean => {

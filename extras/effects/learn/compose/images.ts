@@ -30,7 +30,7 @@ const SORTS: readonly (readonly [ImageSort, RegExp])[] = [
   ['server', /activemq|pulsar|localstack|cockroach|clickhouse|nats-streaming|redis-sentinel|redis-cluster/],
 ];
 
-export function sortOf(image: string): ImageSort {
+export function imageSortOf(image: string): ImageSort {
   const [withoutDigest = ''] = image.toLowerCase().split('@');
   const [name = ''] = lastPartOf(withoutDigest).split(':');
   return SORTS.find(([, pattern]) => pattern.test(name))?.[0] ?? 'unknown';

@@ -10,11 +10,11 @@ import {
 } from '../../../../conformance/harness/effects-file/system-schema.ts';
 import { shellWord } from '../../../../conformance/io/launch/shell.ts';
 import type { Container } from './container.ts';
-import { joined, piecesOf } from './interpolation.ts';
+import { interpolateToParts, textOfParts } from './interpolation.ts';
 import { filesIn } from './mounts.ts';
 import { portIn } from './ports.ts';
 import type { DraftedService, Project } from './project.ts';
-import { wordsOf } from './words.ts';
+import { commandWordsOf } from './words.ts';
 
 const INIT_FOLDER = '/docker-entrypoint-initdb.d';
 const PORT_VARIABLE =
@@ -23,7 +23,7 @@ const PORT_VARIABLE =
 const CLIENT = /(?:^|[\s/])(?:psql|pg_restore|mysql|mariadb|redis-cli|valkey-cli)\s/;
 const SERVER = /(?:redis|valkey)-server|mysqld|mariadbd|docker-entrypoint/;
 
-export function kindOf({ sort, words }: Container): InstalledKind | undefined {
+export function installedKindOf({ sort, words }: Container): InstalledKind | undefined {
   const command = words.join(' ');
   const isClient = CLIENT.test(command) && !SERVER.test(command);
   return isClient ? undefined : INSTALLED_KINDS.find((kind) => kind === sort);
@@ -67,9 +67,9 @@ export function installedService(container: Container, kind: InstalledKind, proj
 function optionsOf({ words, env }: Container): readonly string[] {
   const isScript = /sh$/.test(words[0] ?? '') && words[1] === '-c';
   const variables = new Map(Object.entries(env));
-  const expanded = (word: string) => joined(piecesOf(word, (name) => variables.get(name)));
-  const command = isScript ? wordsOf(words[2] ?? '').map(expanded) : words;
-  const all = [...command, ...wordsOf(env.REDIS_ARGS ?? env.REDIS_EXTRA_FLAGS ?? '')];
+  const expanded = (word: string) => textOfParts(interpolateToParts(word, (name) => variables.get(name)));
+  const command = isScript ? commandWordsOf(words[2] ?? '').map(expanded) : words;
+  const all = [...command, ...commandWordsOf(env.REDIS_ARGS ?? env.REDIS_EXTRA_FLAGS ?? '')];
   return all.flatMap((word) => /^(--[\w-]+|port)[= ](.*)$/s.exec(word)?.slice(1) ?? word);
 }
 

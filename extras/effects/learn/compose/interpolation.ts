@@ -4,7 +4,7 @@
  */
 
 /** A part of an interpolated string. One with a `variable` is that variable's value, and any other was written in the template. */
-export interface Piece {
+export interface InterpolatedPart {
   readonly text: string;
   readonly variable?: string;
   readonly isUnset?: boolean;
@@ -16,8 +16,8 @@ export type Lookup = (name: string) => string | undefined;
 const MAX_NESTING = 32;
 const REFERENCE = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-+?]|(?=\})))/;
 
-export function piecesOf(template: string, lookup: Lookup): readonly Piece[] {
-  const parts: Piece[] = [];
+export function interpolateToParts(template: string, lookup: Lookup): readonly InterpolatedPart[] {
+  const parts: InterpolatedPart[] = [];
   let rest = template;
   for (let match = REFERENCE.exec(rest); match !== null; match = REFERENCE.exec(rest)) {
     const [whole, bareName, bracedName, operator = ''] = match;
@@ -32,11 +32,16 @@ export function piecesOf(template: string, lookup: Lookup): readonly Piece[] {
   return [...parts, { text: rest }];
 }
 
-function substituted(variable: string, operator: string, argument: string, lookup: Lookup): readonly Piece[] {
+function substituted(
+  variable: string,
+  operator: string,
+  argument: string,
+  lookup: Lookup,
+): readonly InterpolatedPart[] {
   const value = lookup(variable);
   const isMissing = value === undefined || (value === '' && operator.startsWith(':'));
-  if (operator.endsWith('+')) return isMissing ? [] : piecesOf(argument, lookup);
-  if (operator.endsWith('-') && isMissing) return piecesOf(argument, lookup);
+  if (operator.endsWith('+')) return isMissing ? [] : interpolateToParts(argument, lookup);
+  if (operator.endsWith('-') && isMissing) return interpolateToParts(argument, lookup);
   return [{ text: value ?? '', variable, isUnset: value === undefined }];
 }
 
@@ -51,4 +56,4 @@ function closingBraceIn(text: string): number {
   return -1;
 }
 
-export const joined = (parts: readonly Piece[]): string => parts.map(({ text }) => text).join('');
+export const textOfParts = (parts: readonly InterpolatedPart[]): string => parts.map(({ text }) => text).join('');

@@ -25,7 +25,7 @@ const PARTS: Readonly<Record<string, string>> = {
 };
 
 /** Whether the container runs once. It must not be a server that the harness starts, so one with a server's image runs a client, such as `psql`. */
-export function isJob(container: Container, all: readonly Container[]): boolean {
+export function runsOnce(container: Container, all: readonly Container[]): boolean {
   const { name, written, sort } = container;
   const isAwaited = all.some(({ written: { depends_on: dependencies } }) =>
     Object.entries(Array.isArray(dependencies) ? {} : (dependencies ?? {})).some(

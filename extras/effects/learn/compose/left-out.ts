@@ -2,8 +2,8 @@
  * Decides for `draft.ts` which services of a Compose file the draft keeps. It leaves out tools such as Grafana, services of inactive profiles, and those with
  * no replica. Each of these, and each field that is not read, gets a line under `guessed`.
  */
-import { misspeltName } from '../../../../model/nearest-name.ts';
-import { sortOf } from './images.ts';
+import { intendedNameIfTypo } from '../../../../model/nearest-name.ts';
+import { imageSortOf } from './images.ts';
 import type { Project } from './project.ts';
 import { type ComposeFile, type ComposeService, serviceSchema } from './schema.ts';
 
@@ -21,7 +21,7 @@ const ADVICE = new Map([
 ]);
 
 function lineAbout(field: string): string {
-  const meant = ADVICE.has(field) ? undefined : misspeltName(field, READ_FIELDS);
+  const meant = ADVICE.has(field) ? undefined : intendedNameIfTypo(field, READ_FIELDS);
   const advice = meant === undefined ? 'Check that nothing depends on it.' : `If "${meant}" is meant, correct it.`;
   return `"${field}" was left out. ${ADVICE.get(field) ?? advice}`;
 }
@@ -30,7 +30,7 @@ function whyLeftOut(
   { image, build, profiles, deploy, scale }: ComposeService,
   activeProfiles: readonly string[],
 ): string | undefined {
-  if (!build && sortOf(image ?? '') === 'tool') return `${image} only watches or manages other services`;
+  if (!build && imageSortOf(image ?? '') === 'tool') return `${image} only watches or manages other services`;
   const isActive = (profile: string) => activeProfiles.includes(profile) || activeProfiles.includes('*');
   if (profiles?.length && !profiles.some(isActive)) return `COMPOSE_PROFILES does not have ${profiles.join(' or ')}`;
   return String(deploy?.replicas ?? scale) === '0' ? 'it has no replica' : undefined;

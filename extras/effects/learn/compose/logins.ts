@@ -7,7 +7,7 @@
  */
 import type { Container } from './container.ts';
 import { namesHost } from './hosts.ts';
-import { kindOf } from './installed.ts';
+import { installedKindOf } from './installed.ts';
 import { type DraftedService, mapValues, type Project } from './project.ts';
 import { MADE_UP_PASSWORD, type Secret, type Secrets } from './secrets.ts';
 
@@ -53,8 +53,9 @@ export function withoutSecrets(
     madeUp.add(secret.name);
     return MADE_UP_PASSWORD;
   };
-  const clean = (text: string | undefined) => text && secrets.replaced(text, replacement);
-  const cleanPort = (port: number | string) => (typeof port === 'string' ? secrets.replaced(port, replacement) : port);
+  const clean = (text: string | undefined) => text && secrets.withTokensReplaced(text, replacement);
+  const cleanPort = (port: number | string) =>
+    typeof port === 'string' ? secrets.withTokensReplaced(port, replacement) : port;
 
   const services = mapValues(drafted, (service) => {
     const variables = Object.entries(service.env ?? {}).map(([name, value]) => [name, clean(value) ?? ''] as const);
@@ -68,7 +69,7 @@ export function withoutSecrets(
       ready: clean(ready),
       port: port && cleanPort(port),
       ports: ports?.map(cleanPort),
-      aliases: aliases?.map((alias) => secrets.replaced(alias, replacement)),
+      aliases: aliases?.map((alias) => secrets.withTokensReplaced(alias, replacement)),
     };
     return { ...service, ...texts, env: own.length > 0 ? Object.fromEntries(own) : undefined };
   });
@@ -97,8 +98,8 @@ function loginsOf(
   containers: readonly Container[],
   secrets: Secrets,
 ): ReadonlySet<string> {
-  const servers = containers.filter((container) => kindOf(container) !== undefined);
-  const passwordNames = servers.flatMap((server) => PASSWORD_NAMES[kindOf(server) ?? 'postgres']);
+  const servers = containers.filter((container) => installedKindOf(container) !== undefined);
+  const passwordNames = servers.flatMap((server) => PASSWORD_NAMES[installedKindOf(server) ?? 'postgres']);
   const hosts = Object.entries(drafted).flatMap(([name, { kind, aliases = [] }]) =>
     kind === undefined ? [] : [name, ...aliases],
   );

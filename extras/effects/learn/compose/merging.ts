@@ -3,14 +3,14 @@
  * It is told to leave all variables as they are, so that `variables.ts` still sees where each secret goes.
  */
 import { basename, delimiter, dirname, join, relative, resolve } from 'node:path';
-import { isObject, pointedAt } from '../../../../conformance/io/values.ts';
+import { isObject, valueAtJsonPointer } from '../../../../conformance/io/values.ts';
 import { parseYaml } from '../../../../model/files/yaml.ts';
 import type { Lookup } from './interpolation.ts';
 import type { Project } from './project.ts';
-import { pairsOf, serviceSchema } from './schema.ts';
+import { nameValuePairsOf, serviceSchema } from './schema.ts';
 
 /** Returns the text of one file that says what these say together, or why there is none. */
-export type Merge = (paths: readonly string[]) => { readonly text: string } | { readonly whyNot: string };
+export type MergeComposeFiles = (paths: readonly string[]) => { readonly text: string } | { readonly whyNot: string };
 
 const USUAL_NAME = /^(?:docker-)?compose\.ya?ml$/;
 const OVERRIDE_FILES = ['compose', 'docker-compose'].flatMap((stem) => [
@@ -28,14 +28,14 @@ export function filesOfProject(path: string, lookup: Lookup, { files, folder }: 
 }
 
 const servicesIn = (document: unknown): readonly (readonly [string, unknown])[] =>
-  Object.entries(Object(pointedAt(document, '/services')));
+  Object.entries(Object(valueAtJsonPointer(document, '/services')));
 
 /** Names what the document at `path` takes from other files. If the list is empty, no merge is needed. */
-export function furtherParts(document: unknown, path: string, paths: readonly string[]): readonly string[] {
+export function partsFromOtherFiles(document: unknown, path: string, paths: readonly string[]): readonly string[] {
   const extending = servicesIn(document).filter(([, service]) => isObject(service) && 'extends' in service);
   return [
     ...paths.filter((each) => each !== path).map((each) => relative(dirname(path), each)),
-    ...(pointedAt(document, '/include') === undefined ? [] : ['"include"']),
+    ...(valueAtJsonPointer(document, '/include') === undefined ? [] : ['"include"']),
     ...extending.map(([name]) => `"extends" of ${name}`),
   ];
 }
@@ -57,7 +57,7 @@ export function inclusionsOf(paths: readonly string[], { files, folder }: Projec
     const document = yaml.value.value;
     const pathsIn = (field: unknown) => [field ?? []].flat().map((each) => resolve(base, String(each)));
     for (const [name] of servicesIn(document)) if (!byService.get(name)?.length) byService.set(name, envFiles);
-    for (const written of [pointedAt(document, '/include') ?? []].flat()) {
+    for (const written of [valueAtJsonPointer(document, '/include') ?? []].flat()) {
       const entry = isObject(written) ? written : { path: written };
       const included = pathsIn(entry.path);
       const [home = dirname(included[0] ?? path)] = pathsIn(entry.project_directory);
@@ -83,9 +83,9 @@ export function withoutFilledValues(
   const isFilled = (name: string, value: string) =>
     variables.has(name) && !assignmentsOf(name).some((line) => line.includes(value));
   const services = servicesIn(merged).map(([serviceName, service]) => {
-    const written = serviceSchema.shape.environment.safeParse(pointedAt(service, '/environment'));
+    const written = serviceSchema.shape.environment.safeParse(valueAtJsonPointer(service, '/environment'));
     if (!written.success || envFilesByService.get(serviceName)?.length === 0) return [serviceName, service];
-    const pairs = pairsOf(written.data).map(([name, value]) => [
+    const pairs = nameValuePairsOf(written.data).map(([name, value]) => [
       name,
       value === undefined || isFilled(name, value) ? null : value,
     ]);

@@ -22,7 +22,7 @@ const REMOVED = String.raw`(user|pid|daemon|master_process|error_log|access_log|
 const TEMPORARY_FOLDERS = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((use) => `${use}_temp_path tmp;`);
 const GLOBALS = 'daemon off; master_process off; user root root; pid nginx.pid; error_log stderr;';
 
-export function configurationOf({ sort, mounts }: Container, { files }: Project): Configuration | undefined {
+export function nginxConfigurationOf({ sort, mounts }: Container, { files }: Project): Configuration | undefined {
   if (sort !== 'nginx') return undefined;
   const textOf = (path: string) => (files.text(path) ?? '').replace(/#.*/g, '');
   const main = hostPathOf('/etc/nginx/nginx.conf', mounts, files);

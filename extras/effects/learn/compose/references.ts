@@ -7,7 +7,7 @@ import { portOfAddress } from '../../../../conformance/harness/effects-file/read
 import { type DraftedService, mapValues } from './project.ts';
 import { type Secrets, withoutTokens } from './secrets.ts';
 
-export interface OpenValue {
+export interface VisibleVariableValue {
   /** The variable that holds it. */
   readonly name: string;
   /** With tokens for its passwords. */
@@ -25,14 +25,14 @@ const asWord = (text: string): string => String.raw`(?<![A-Za-z\d])${RegExp.esca
 /** Such as `{db.user}`. It is matched as a whole, so that no value is found inside it. */
 const PLACEHOLDER = String.raw`\{[\w.-]+\}`;
 
-export class References {
+export class VariableReferences {
   private readonly secrets: Secrets;
   private readonly committed: string;
   /** The longest first, so that an address is replaced as a whole. */
-  private readonly values: readonly OpenValue[];
+  private readonly values: readonly VisibleVariableValue[];
 
   /** `committed` is the text of the Compose files, the Dockerfiles and the configurations. */
-  constructor(values: readonly OpenValue[], committed: string, secrets: Secrets) {
+  constructor(values: readonly VisibleVariableValue[], committed: string, secrets: Secrets) {
     this.secrets = secrets;
     this.committed = committed;
     /** A single character cannot be told from the draft's own words. */
@@ -82,7 +82,7 @@ export class References {
   }
 
   /** If several variables have one value, the `preferred` one is named. */
-  private replaced(text: string, replacement: (value: OpenValue) => string, preferred?: string): string {
+  private replaced(text: string, replacement: (value: VisibleVariableValue) => string, preferred?: string): string {
     const values = this.values.filter((each) => !LOGIN_AT_REDIS.test(each.text));
     const pattern = new RegExp([PLACEHOLDER, ...values.map((each) => asWord(formOf(each.text)))].join('|'), 'g');
     return text.replace(pattern, (found) => {
@@ -92,7 +92,7 @@ export class References {
     });
   }
 
-  private tokenFor({ name, text }: OpenValue): string {
+  private tokenFor({ name, text }: VisibleVariableValue): string {
     return this.secrets.tokenFor(name, text, 'setting');
   }
 

@@ -71,7 +71,7 @@ export type EnvFileField = Exclude<z.infer<typeof envFile>, string>;
 export type ComposeFile = z.infer<typeof composeSchema>;
 
 /** Compose takes variables as a mapping or as a list. A name without a value has `undefined`. */
-export function pairsOf(written: z.infer<typeof pairs>): readonly (readonly [string, string | undefined])[] {
+export function nameValuePairsOf(written: z.infer<typeof pairs>): readonly (readonly [string, string | undefined])[] {
   if (!Array.isArray(written)) return Object.entries(written ?? {}).map(([name, value]) => [name, value?.toString()]);
   return written.map((pair) => {
     const [name = '', value] = pair.split(/=(.*)/s);

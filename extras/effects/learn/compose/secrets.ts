@@ -77,7 +77,7 @@ export class Secrets {
   }
 
   /** Returns the value of a variable, with a token for the whole of it or for each password in it. */
-  hidden(name: string, value: string): string {
+  withTokensForSecrets(name: string, value: string): string {
     if (isCredential(name, value)) return this.tokenFor(name, value);
     let [text, rest, position] = ['', '', 0];
     for (const [start, end] of secretSpansIn(value).toSorted(([a], [b]) => a - b)) {
@@ -98,7 +98,7 @@ export class Secrets {
     return [...text.matchAll(TOKEN)].flatMap(([, index]) => this.all[Number(index)] ?? []);
   }
 
-  replaced(text: string, replacement: (secret: Secret) => string): string {
+  withTokensReplaced(text: string, replacement: (secret: Secret) => string): string {
     return text.replace(TOKEN, (token, index: string) => {
       const secret = this.all[Number(index)];
       return secret === undefined ? token : replacement(secret);
@@ -106,6 +106,6 @@ export class Secrets {
   }
 
   private revealed(text: string): string {
-    return this.replaced(text, ({ value = '' }) => value);
+    return this.withTokensReplaced(text, ({ value = '' }) => value);
   }
 }

@@ -8,9 +8,9 @@ import { commandOf } from './command.ts';
 import { type Container, dependsOn } from './container.ts';
 import { noteCallsToMachine, noteVolumes, readyOf } from './differences.ts';
 import { callsHost, hostsOf, namesHost, withHostNames } from './hosts.ts';
-import { installedService, isDatabase, kindOf } from './installed.ts';
-import { isJob, setupStepOf } from './jobs.ts';
-import { configurationOf, nginxService } from './nginx.ts';
+import { installedKindOf, installedService, isDatabase } from './installed.ts';
+import { runsOnce, setupStepOf } from './jobs.ts';
+import { nginxConfigurationOf, nginxService } from './nginx.ts';
 import { isPublished, portsOf } from './ports.ts';
 import { type DraftedService, type Project, unlessEmpty } from './project.ts';
 
@@ -25,10 +25,10 @@ interface System {
 export function servicesOf(written: readonly Container[], project: Project): Record<string, DraftedService> {
   const containers = withHostNames(written, project);
   const system = { containers, project };
-  const others = containers.filter((container) => kindOf(container) === undefined);
+  const others = containers.filter((container) => installedKindOf(container) === undefined);
   noteVolumes(others, project);
   for (const container of others) noteCallsToMachine(container, containers, project);
-  const jobs = others.filter((container) => isJob(container, containers));
+  const jobs = others.filter((container) => runsOnce(container, containers));
   const own = others
     .filter((container) => !jobs.includes(container))
     .map((container) => ({ container, service: ownService(container, system) }))
@@ -40,10 +40,10 @@ export function servicesOf(written: readonly Container[], project: Project): Rec
       `${front.container.name}: it is first, so it gets the requests without "at". Move another up if not.`,
     );
 
-  const databases = containers.filter((container) => isDatabase(kindOf(container)));
+  const databases = containers.filter((container) => isDatabase(installedKindOf(container)));
   const steps = jobs.flatMap((job) => setupStepOf(job, databases, project) ?? []);
   const installed = containers.flatMap((container) => {
-    const kind = kindOf(container);
+    const kind = installedKindOf(container);
     if (kind === undefined) return [];
     const service = installedService(container, kind, project);
     const ofJobs = steps.filter(({ database }) => database === container.name).map(({ run }) => run);
@@ -61,12 +61,16 @@ export function servicesOf(written: readonly Container[], project: Project): Rec
 const isGateway = ({ sort }: Container): boolean => sort === 'nginx' || sort === 'proxy';
 
 function ownService(container: Container, { containers, project }: System): DraftedService {
-  const configuration = configurationOf(container, project);
+  const configuration = nginxConfigurationOf(container, project);
   if (configuration !== undefined) return nginxService(container, configuration, project);
   const { name, written, sort } = container;
   const callers = containers
     .filter((other) => other !== container)
-    .flatMap((other) => [...Object.values(other.env), ...other.words, configurationOf(other, project)?.text ?? '']);
+    .flatMap((other) => [
+      ...Object.values(other.env),
+      ...other.words,
+      nginxConfigurationOf(other, project)?.text ?? '',
+    ]);
   const isOwnCode = sort !== 'server' && !isGateway(container);
   const { run, cwd, env } = isOwnCode ? commandOf(container, project) : { run: undefined, cwd: project.here, env: {} };
   if (run === undefined) project.guess(`${name}: ${adviceWithoutCommand(container)}`);
@@ -109,7 +113,7 @@ function rankOf(container: Container, { port, run }: DraftedService, { container
   const calls = (other: Container) =>
     callsHost(other, container) ||
     dependsOn(other, container) ||
-    hostsOf(container).some((host) => namesHost(configurationOf(other, project)?.text ?? '', host));
+    hostsOf(container).some((host) => namesHost(nginxConfigurationOf(other, project)?.text ?? '', host));
   const isCalled = containers.some((other) => other !== container && calls(other));
   const merits = [
     isPublished(container.written),

@@ -9,12 +9,12 @@ import { relative, resolve } from 'node:path';
 import { isObject } from '../../../../conformance/io/values.ts';
 import { type EnvEntry, readEnvFile } from './env-file.ts';
 import { ownAliasesOf } from './hosts.ts';
-import { joined, type Lookup, type Piece, piecesOf } from './interpolation.ts';
+import { type InterpolatedPart, interpolateToParts, type Lookup, textOfParts } from './interpolation.ts';
 import { mapValues, type Project, type Variables } from './project.ts';
-import type { OpenValue } from './references.ts';
-import { type ComposeService, composeSchema, type EnvFileField, pairsOf } from './schema.ts';
+import type { VisibleVariableValue } from './references.ts';
+import { type ComposeService, composeSchema, type EnvFileField, nameValuePairsOf } from './schema.ts';
 import { isCredential, type Secrets, secretSpansIn } from './secrets.ts';
-import { isWiring } from './wiring.ts';
+import { isPortOrServiceAddress } from './wiring.ts';
 
 /** A repository often has only a sample of a file with variables. */
 const SAMPLE_ENDINGS = ['.example', '.sample', '.template', '.dist'];
@@ -32,7 +32,7 @@ export class ProjectVariables {
   /** The names in `.env`, and in the like files of included projects. */
   readonly namesInFiles = new Set<string>();
   /** The values that got no token, because the draft finds its ports, folders and addresses by them. */
-  readonly openValues: OpenValue[] = [];
+  readonly visibleValues: VisibleVariableValue[] = [];
   /** The paths of the files with variables that were read. */
   readonly paths = new Set<string>();
   /** Looks a variable up in the environment, and then in `.env`. */
@@ -65,7 +65,7 @@ export class ProjectVariables {
    */
   interpolated(document: unknown): unknown {
     const plain = this.mapTemplates(document, (name, template, lookup) =>
-      joined(this.inspected(name, template, lookup)),
+      textOfParts(this.inspected(name, template, lookup)),
     );
     const byName = composeSchema.safeParse(plain).data?.services ?? {};
     const services = Object.values(byName);
@@ -91,7 +91,7 @@ export class ProjectVariables {
         env.set(name, this.hiddenUnlessWiring(name, this.filled(name, template, lookup)));
       }
     }
-    for (const [name, value] of pairsOf(service.environment)) {
+    for (const [name, value] of nameValuePairsOf(service.environment)) {
       const isKnown = value !== undefined || ofProject(name) !== undefined || isCredential(name, '');
       if (isKnown) env.set(name, value ?? this.filled(name, `\${${name}}`, ofProject));
       else if (!env.has(name))
@@ -105,7 +105,7 @@ export class ProjectVariables {
     const own = new Map<string, string>();
     const lookup: Lookup = (name) => outer(name) ?? own.get(name);
     for (const { name, template } of this.entriesOf({ path }) ?? [])
-      own.set(name, joined(this.inspected(name, template, lookup)));
+      own.set(name, textOfParts(this.inspected(name, template, lookup)));
     for (const name of own.keys()) this.namesInFiles.add(name);
     return lookup;
   }
@@ -146,12 +146,12 @@ export class ProjectVariables {
   }
 
   /** Interpolates the value of the field `name`, and notes the variables that are its password or a part of that. */
-  private inspected(name: string, template: string, lookup: Lookup): readonly Piece[] {
-    const parts = piecesOf(template, lookup);
+  private inspected(name: string, template: string, lookup: Lookup): readonly InterpolatedPart[] {
+    const parts = interpolateToParts(template, lookup);
     /** A password may have any character, so the places are found while a letter stands for each variable. */
     const outline = parts.map(({ text, variable }) => (variable === undefined ? text : 'x'));
     const spans = secretSpansIn(outline.join(''));
-    const isWholeSecret = isCredential(name, joined(parts));
+    const isWholeSecret = isCredential(name, textOfParts(parts));
     let position = 0;
     for (const [index, { variable }] of parts.entries()) {
       const isInSpan = spans.some(([start, end]) => start <= position && position < end);
@@ -163,7 +163,7 @@ export class ProjectVariables {
 
   /** Interpolates a template, with tokens for secrets. `isLayout` means that the draft does not copy the text, but finds ports, files and images by it. */
   private filled(name: string, template: string, lookup: Lookup, isLayout = false): string {
-    const textOf = ({ text, variable, isUnset }: Piece): string => {
+    const textOf = ({ text, variable, isUnset }: InterpolatedPart): string => {
       if (variable === undefined) return text;
       const isFromComposeFile = lookup(variable) !== text || variable === 'PWD';
       if (!isUnset && isFromComposeFile) return this.hidden(variable, text);
@@ -178,18 +178,20 @@ export class ProjectVariables {
 
   /** Neither a name nor a form reliably tells a secret. So a value stays open only if it says how the services reach each other, and then without passwords. */
   private hiddenUnlessWiring(name: string, value: string): string {
-    const isOpen = isWiring(name, this.hidden(name, value), this.hosts);
+    const isOpen = isPortOrServiceAddress(name, this.hidden(name, value), this.hosts);
     return isOpen ? this.opened(name, value) : this.secrets.tokenFor(name, value, 'setting');
   }
 
   private opened(name: string, value: string): string {
     const text = this.hidden(name, value);
-    this.openValues.push({ name, text });
+    this.visibleValues.push({ name, text });
     return text;
   }
 
   private hidden(name: string, value: string): string {
-    return this.usedAsSecret.has(name) ? this.secrets.tokenFor(name, value) : this.secrets.hidden(name, value);
+    return this.usedAsSecret.has(name)
+      ? this.secrets.tokenFor(name, value)
+      : this.secrets.withTokensForSecrets(name, value);
   }
 }
 

@@ -8,7 +8,7 @@ import { withoutTokens } from './secrets.ts';
 const ADDRESS = /^(?:[a-z\d+:]+:\/\/(?:[a-z_]*(?::)?@)?)?(?<host>[\w.-]+)(?::\d{1,5})?(?:\/(?:[a-z_]*|\d{1,2}))?$/;
 
 /** `value` has tokens for its known secrets. `hosts` are the names of the services. */
-export function isWiring(name: string, value: string, hosts: ReadonlySet<string>): boolean {
+export function isPortOrServiceAddress(name: string, value: string, hosts: ReadonlySet<string>): boolean {
   const text = withoutTokens(value);
   const isPort = /PORT/i.test(name) && /^\d{1,5}$/.test(text);
   const isService = (address: string): boolean => hosts.has(ADDRESS.exec(address)?.groups?.host ?? '');

@@ -8,7 +8,7 @@ const WORD = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\S)+/gs;
 const QUOTED = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
 
 /** Returns the words of a command. Compose splits a string as a shell does, and expands nothing. */
-export function wordsOf(command: string | readonly unknown[]): readonly string[] {
+export function commandWordsOf(command: string | readonly unknown[]): readonly string[] {
   if (typeof command !== 'string') return command.map(String);
   const unquoted = (_: string, single?: string, double?: string, escaped?: string): string =>
     single ?? double?.replace(/\\(["\\])/g, '$1') ?? escaped ?? '';
@@ -16,7 +16,7 @@ export function wordsOf(command: string | readonly unknown[]): readonly string[]
 }
 
 /** Returns the line for the shell. The harness gives a command to `sh`, so the script of `sh -c SCRIPT` stands for itself. */
-export function lineOf(words: readonly string[]): string {
+export function shellLineOf(words: readonly string[]): string {
   const [program = '', option, script = ''] = words;
   const isScript = words.length === 3 && /^(?:\/bin\/)?a?sh$/.test(program) && option === '-c';
   return isScript ? script.trim() : words.map(shellWord).join(' ');

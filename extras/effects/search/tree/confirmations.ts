@@ -5,30 +5,33 @@
  */
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { OrderedWork } from './ordered-work.ts';
-import { isReached, isTimed, type Node, type SearchedRun } from './tree.ts';
+import { dependsOnTiming, gotAllItsFaults, type ScheduleWithRun, type SearchedRun } from './tree.ts';
 
 export interface ConfirmationOptions<Run extends SearchedRun> {
   /** Returns one string for each thing that is wrong in this run. Equal strings mean the same cause. The default is the run's labels. */
   readonly causesOf?: (run: Run) => readonly string[];
   /** Is called for a failure with a new cause, before it is confirmed. */
-  readonly seen?: (node: Node<Run>) => void;
+  readonly onNewFailure?: (node: ScheduleWithRun<Run>) => void;
 }
 
 /** A run that has violated the case `label`. */
-export interface ViolatingRun<Run extends SearchedRun> extends Node<Run> {
+export interface ViolatingRun<Run extends SearchedRun> extends ScheduleWithRun<Run> {
   readonly label: string;
 }
 
-export interface Repeat<Run extends SearchedRun> extends Node<Run> {
+export interface Repeat<Run extends SearchedRun> extends ScheduleWithRun<Run> {
   /** How often the schedule was run, the first run included. */
-  readonly plays: number;
+  readonly timesRun: number;
 }
 
 /** The harness decides neither who wins a free race, nor whether a call comes again. Such a failure gets this many chances to repeat. */
 const MAX_TRIES = 3;
 
 /** Makes a confirming run. `number` counts those of the schedule, from 1. */
-type Replay<Run extends SearchedRun> = (schedule: FaultSchedule, number: number) => Promise<Node<Run> | undefined>;
+type Replay<Run extends SearchedRun> = (
+  schedule: FaultSchedule,
+  number: number,
+) => Promise<ScheduleWithRun<Run> | undefined>;
 
 export class Confirmations<Run extends SearchedRun> {
   /** The confirming runs that have failed. */
@@ -56,8 +59,9 @@ export class Confirmations<Run extends SearchedRun> {
    * Takes the first run of a schedule as it begins, and returns the run that counts. A failure waits for the schedules that have begun before it, so the same
    * ones are confirmed with any number of jobs.
    */
-  settle(firstRun: Promise<Node<Run> | undefined>): Promise<Node<Run> | undefined> {
-    const isNew = (node: Node<Run> | undefined): node is Node<Run> => node !== undefined && this.hasNewCause(node);
+  confirmIfNewFailure(firstRun: Promise<ScheduleWithRun<Run> | undefined>): Promise<ScheduleWithRun<Run> | undefined> {
+    const isNew = (node: ScheduleWithRun<Run> | undefined): node is ScheduleWithRun<Run> =>
+      node !== undefined && this.hasNewCause(node);
     // An earlier schedule may have confirmed the same cause while this one has waited.
     return this.work.add(firstRun, isNew, async (node) => (isNew(node) ? this.confirm(node) : node));
   }
@@ -67,14 +71,14 @@ export class Confirmations<Run extends SearchedRun> {
     for (let number = 1; ; number++) {
       const again = await this.replay(schedule, number);
       if (again === undefined) return undefined;
-      const isConclusive = again.run.broken.length > 0 || (isReached(again) && !schedule.some(isTimed));
-      if (isConclusive || number === MAX_TRIES) return { ...again, plays: 1 + number };
+      const isConclusive = again.run.broken.length > 0 || (gotAllItsFaults(again) && !schedule.some(dependsOnTiming));
+      if (isConclusive || number === MAX_TRIES) return { ...again, timesRun: 1 + number };
     }
   }
 
-  private async confirm(first: Node<Run>): Promise<Node<Run>> {
+  private async confirm(first: ScheduleWithRun<Run>): Promise<ScheduleWithRun<Run>> {
     this.announced.push(...first.run.broken.map((label) => ({ ...first, label })));
-    this.options.seen?.(first);
+    this.options.onNewFailure?.(first);
     const again = await this.repeat(first.schedule);
     if (again === undefined) return first;
     const { schedule, run } = again;
@@ -86,11 +90,11 @@ export class Confirmations<Run extends SearchedRun> {
     return { schedule, run };
   }
 
-  private hasNewCause(node: Node<Run>): boolean {
+  private hasNewCause(node: ScheduleWithRun<Run>): boolean {
     return this.causesOf(node).some((cause) => !this.confirmedCauses.has(cause));
   }
 
-  private causesOf({ run }: Node<Run>): readonly string[] {
+  private causesOf({ run }: ScheduleWithRun<Run>): readonly string[] {
     return this.options.causesOf?.(run) ?? run.broken;
   }
 }

@@ -1,11 +1,11 @@
 /**
  * Searches the tree of schedules breadth first: no fault, every single fault, pairs, then seeded samples of three. `../search.ts` supplies `play`, which runs
- * one schedule. Each failure is then shrunk and confirmed. The `Driver` runs work side by side, keeps each result in the journal, and knows which schedules
+ * one schedule. Each failure is then shrunk and confirmed. The `SearchDriver` runs work side by side, keeps each result in the journal, and knows which schedules
  * belong to this shard, the share of the search that one machine runs.
  */
 import { setImmediate } from 'node:timers/promises';
 import type * as z from 'zod';
-import { Driver, type DriverOptions } from '../../../../conformance/harness/search/driver.ts';
+import { SearchDriver, type SearchDriverOptions } from '../../../../conformance/harness/search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import type { Schedule } from '../../../../conformance/harness/search/saved.ts';
 import { shrinkSchedule } from '../../../../conformance/harness/search/shrink.ts';
@@ -13,15 +13,15 @@ import { type ConfirmationOptions, Confirmations, type ViolatingRun } from './co
 import {
   type ComesLast,
   childrenOf,
-  inTurns,
-  isReached,
+  gotAllItsFaults,
+  interleavedByFaultKind,
   likeliestFirst,
-  type Node,
+  mostReproducibleFirst,
   prunedChildren,
+  type ScheduleWithRun,
   type SearchedRun,
   sampledChildren,
   seededNumberOf,
-  steadiestFirst,
 } from './tree.ts';
 
 export interface TreePlan {
@@ -34,25 +34,28 @@ export interface TreePlan {
 }
 
 /** Why a schedule is run: for the first time (`search`), because its first run has missed a fault (`reach`), or because that run has failed (`confirm`). */
-export type Purpose = 'search' | 'reach' | 'confirm';
+export type RunPurpose = 'search' | 'reach' | 'confirm';
 
-export interface TreeOptions<Run extends SearchedRun> extends TreePlan, DriverOptions, ConfirmationOptions<Run> {
+export interface TreeOptions<Run extends SearchedRun> extends TreePlan, SearchDriverOptions, ConfirmationOptions<Run> {
   /** Runs a schedule. `root` is the run without faults, once it is known. The result is undefined if the run was cut short, or cannot be had. */
-  play(schedule: FaultSchedule, root: Run | undefined, purpose: Purpose): Promise<Run | undefined>;
+  play(schedule: FaultSchedule, root: Run | undefined, purpose: RunPurpose): Promise<Run | undefined>;
   /** The single faults that pruning keeps; by default all. */
   readonly prunedSingles?: (schedules: readonly FaultSchedule[], root: Run) => readonly FaultSchedule[];
   readonly comesLast?: ComesLast;
   /** Reads a run back from the journal. */
   readonly runSchema: z.ZodType<Run>;
   /** Chooses, of the schedules that violate one case, those that are worth showing. It must keep at least one. */
-  readonly telling?: (label: string, failing: readonly Node<Run>[]) => readonly Node<Run>[];
+  readonly failuresWorthShowing?: (
+    label: string,
+    failing: readonly ScheduleWithRun<Run>[],
+  ) => readonly ScheduleWithRun<Run>[];
   /** These schedules are run in place of the tree, after the run without faults. */
   readonly only?: readonly FaultSchedule[];
   /** True once no further schedule should begin. What has failed is still shrunk and confirmed. */
   readonly isEnough?: () => boolean;
   /** One more failure may be enough, so no schedule begins while one is being confirmed. */
   readonly awaitsConfirmations?: boolean;
-  readonly played?: (node: Node<Run>, done: number, planned: number) => void;
+  readonly onScheduleDone?: (node: ScheduleWithRun<Run>, done: number, planned: number) => void;
 }
 
 export interface Level<Run extends SearchedRun> {
@@ -61,7 +64,7 @@ export interface Level<Run extends SearchedRun> {
   readonly possible: number;
   /** Those that pruning, sampling and sharding left. */
   readonly planned: number;
-  readonly nodes: readonly Node<Run>[];
+  readonly nodes: readonly ScheduleWithRun<Run>[];
 }
 
 export interface TreeFailure<Run extends SearchedRun> extends ViolatingRun<Run> {
@@ -84,7 +87,7 @@ export interface TreeResult<Run extends SearchedRun> {
 }
 
 export async function searchTree<Run extends SearchedRun>(options: TreeOptions<Run>): Promise<TreeResult<Run>> {
-  const driver = new Driver(options);
+  const driver = new SearchDriver(options);
   const tree = new TreeStrategy(driver, options);
   const failures = await driver.each(await tree.explore(), (label) => tree.examine(label));
   const unconfirmed = tree.firstViolations.filter(({ label }) => !failures.some((each) => each.label === label));
@@ -95,11 +98,11 @@ export async function searchTree<Run extends SearchedRun>(options: TreeOptions<R
 class TreeStrategy<Run extends SearchedRun> {
   readonly levels: Level<Run>[] = [];
   readonly confirmations: Confirmations<Run>;
-  private readonly driver: Driver;
+  private readonly driver: SearchDriver;
   private readonly options: TreeOptions<Run>;
   private readonly runs = new Map<string, Promise<Run | undefined>>();
 
-  constructor(driver: Driver, options: TreeOptions<Run>) {
+  constructor(driver: SearchDriver, options: TreeOptions<Run>) {
     this.driver = driver;
     this.options = options;
     this.confirmations = new Confirmations((schedule, number) => this.node(schedule, number), options);
@@ -114,13 +117,13 @@ class TreeStrategy<Run extends SearchedRun> {
   /** Chooses the schedule to report for a case. The simplest need not be the one that was met first, and is shown only if it is confirmed too. */
   async examine(label: string): Promise<TreeFailure<Run> | undefined> {
     const { confirmations, options } = this;
-    const fails = ({ run }: Node<Run>) => run.broken.includes(label);
+    const fails = ({ run }: ScheduleWithRun<Run>) => run.broken.includes(label);
     const failing = this.nodes.filter(fails);
-    const [simplest] = steadiestFirst(options.telling?.(label, failing) ?? failing);
+    const [simplest] = mostReproducibleFirst(options.failuresWorthShowing?.(label, failing) ?? failing);
     const again = simplest && (await confirmations.repeat(await this.shortest(simplest.schedule, fails)));
     const shown = again !== undefined && fails(again) ? again : confirmations.confirmed.find(fails);
     if (shown === undefined) return undefined;
-    const { schedule, run, plays } = shown;
+    const { schedule, run, timesRun: plays } = shown;
     return { schedule, run, label, count: failing.length, reproduced: [2, plays] };
   }
 
@@ -131,7 +134,7 @@ class TreeStrategy<Run extends SearchedRun> {
     return [...byLabel.values()];
   }
 
-  private get nodes(): readonly Node<Run>[] {
+  private get nodes(): readonly ScheduleWithRun<Run>[] {
     return this.levels.flatMap((level) => level.nodes);
   }
 
@@ -165,23 +168,25 @@ class TreeStrategy<Run extends SearchedRun> {
   /** Whether this shard runs the schedule. Each pair goes to one shard, with all that grows from it. Every shard needs the single faults to know the pairs. */
   private readonly isMine = (schedule: FaultSchedule): boolean => {
     const shardedLength = Math.min(this.options.depth, 2);
-    return schedule.length < shardedLength || this.driver.isMine(seededNumberOf('', schedule.slice(0, shardedLength)));
+    return (
+      schedule.length < shardedLength || this.driver.isOfThisShard(seededNumberOf('', schedule.slice(0, shardedLength)))
+    );
   };
 
   private async runLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {
-    const { isEnough, played, comesLast, awaitsConfirmations } = this.options;
+    const { isEnough, onScheduleDone: played, comesLast, awaitsConfirmations } = this.options;
     let done = 0;
-    const nodes = await this.driver.each(inTurns(planned, comesLast), async (schedule) => {
+    const nodes = await this.driver.each(interleavedByFaultKind(planned, comesLast), async (schedule) => {
       /** After a turn of the event loop, the callback `onScheduleDone` has got the confirmed result, so `isEnough` is up to date. */
       if (awaitsConfirmations === true) await this.confirmations.underway.then(() => setImmediate());
       if (faults > 0 && isEnough?.() === true) return undefined;
-      const node = await this.confirmations.settle(this.reached(schedule));
+      const node = await this.confirmations.confirmIfNewFailure(this.reached(schedule));
       if (node !== undefined) played?.(node, ++done, planned.length);
       return node;
     });
     /** The nodes are sorted as planned, so that what is reported and extended does not depend on the order of the runs. */
     const places = new Map(planned.map((schedule, place) => [schedule, place]));
-    const placeOf = ({ schedule }: Node<Run>) => places.get(schedule) ?? 0;
+    const placeOf = ({ schedule }: ScheduleWithRun<Run>) => places.get(schedule) ?? 0;
     this.levels.push({
       faults,
       possible,
@@ -191,14 +196,17 @@ class TreeStrategy<Run extends SearchedRun> {
   }
 
   /** Calls that race may come in another order, so a fault that was missed gets a second chance. */
-  private async reached(schedule: FaultSchedule): Promise<Node<Run> | undefined> {
+  private async reached(schedule: FaultSchedule): Promise<ScheduleWithRun<Run> | undefined> {
     const node = await this.node(schedule, 0);
-    if (node === undefined || isReached(node) || node.run.broken.length > 0) return node;
+    if (node === undefined || gotAllItsFaults(node) || node.run.broken.length > 0) return node;
     return this.node(schedule, 'again');
   }
 
   /** Up to pairs the first failure is the shortest, because every single fault was tried. */
-  private async shortest(schedule: FaultSchedule, fails: (node: Node<Run>) => boolean): Promise<FaultSchedule> {
+  private async shortest(
+    schedule: FaultSchedule,
+    fails: (node: ScheduleWithRun<Run>) => boolean,
+  ): Promise<FaultSchedule> {
     let best = schedule;
     const stillFails = async (candidate: Schedule) => {
       /** The cast is safe, since shrinking only removes steps. */
@@ -212,7 +220,7 @@ class TreeStrategy<Run extends SearchedRun> {
     return best;
   }
 
-  private async node(schedule: FaultSchedule, play: number | 'again'): Promise<Node<Run> | undefined> {
+  private async node(schedule: FaultSchedule, play: number | 'again'): Promise<ScheduleWithRun<Run> | undefined> {
     const { options, driver, runs } = this;
     // Journals store this key, and `shards.ts` parses it. Run 0 is the first, and higher numbers are confirmations.
     const key = `play ${play} of ${scheduleText(schedule)}`;
@@ -221,7 +229,7 @@ class TreeStrategy<Run extends SearchedRun> {
     if (!runs.has(key))
       runs.set(
         key,
-        driver.once({ key, schema: options.runSchema }, () =>
+        driver.runUnlessInJournal({ key, schema: options.runSchema }, () =>
           options.play(schedule, root, play === 0 ? 'search' : purposeOfRepeat),
         ),
       );

@@ -13,12 +13,12 @@ import {
   type Injection,
   scheduleText,
 } from '../../../../conformance/harness/search/faults.ts';
-import type { Point } from '../../../../conformance/harness/search/injector.ts';
+import type { InjectionPoint } from '../../../../conformance/harness/search/injector.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
 
 /** What the tree search needs to know of a run. `../run.ts` adds what the report needs. */
 export interface SearchedRun {
-  readonly points: readonly Point[];
+  readonly points: readonly InjectionPoint[];
   /** For each fault that was injected, the index of its point. */
   readonly struck: readonly number[];
   /** The labels (ids) of the cases that the run violated. Failures with one label are reported as one. */
@@ -50,30 +50,31 @@ export const searchedRunSchema = z.object({
   shapes: z.array(z.string()).optional(),
 });
 
-export interface Node<Run extends SearchedRun = SearchedRun> {
+export interface ScheduleWithRun<Run extends SearchedRun = SearchedRun> {
   readonly schedule: FaultSchedule;
   readonly run: Run;
 }
 
-export const isReached = ({ schedule, run }: Node): boolean => run.struck.length === schedule.length;
+export const gotAllItsFaults = ({ schedule, run }: ScheduleWithRun): boolean => run.struck.length === schedule.length;
 
 /** What follows a failure mostly follows from it, so a run that failed is not extended. */
-const canGrow = (node: Node): boolean => isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null;
+const canGrow = (node: ScheduleWithRun): boolean =>
+  gotAllItsFaults(node) && node.run.broken.length === 0 && node.run.unjudged === null;
 
-const laterPoints = ({ run }: Node): readonly Point[] => {
+const laterPoints = ({ run }: ScheduleWithRun): readonly InjectionPoint[] => {
   const latest = run.struck.at(-1) ?? -1;
   return run.points[latest]?.isAlone ? [] : run.points.slice(latest + 1);
 };
 
-const extended = ({ schedule }: Node, { id, faults }: Point): FaultSchedule[] =>
+const extended = ({ schedule }: ScheduleWithRun, { id, faults }: InjectionPoint): FaultSchedule[] =>
   faults.map((fault) => [...schedule, { at: id, fault }]);
 
 /** Every schedule with one more fault. */
-export const childrenOf = (node: Node): readonly FaultSchedule[] =>
+export const childrenOf = (node: ScheduleWithRun): readonly FaultSchedule[] =>
   canGrow(node) ? laterPoints(node).flatMap((point) => extended(node, point)) : [];
 
 /** Returns a text that is equal for two runs with the same calls and the same ending, apart from immediate retries. */
-export function shapeOf({ points, ending }: SearchedRun): string {
+export function callSequenceOf({ points, ending }: SearchedRun): string {
   const calls = points.filter(({ isAlone }) => !isAlone).map(({ call }) => call);
   return JSON.stringify([calls.filter((call, index) => call !== calls[index - 1]), ending]);
 }
@@ -85,7 +86,7 @@ export function shapeOf({ points, ending }: SearchedRun): string {
  * 3. Only calls that the run without faults never makes get every fault; the others get those whose `inPairs` says `always`, or `at a retry` if the call got
  *    the previous fault.
  */
-export function prunedChildren(level: readonly Node[], root: SearchedRun): readonly FaultSchedule[] {
+export function prunedChildren(level: readonly ScheduleWithRun[], root: SearchedRun): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
   const seen = new Set<string>();
   return level.filter(canGrow).flatMap((node) => {
@@ -94,7 +95,7 @@ export function prunedChildren(level: readonly Node[], root: SearchedRun): reado
     if (seen.has(historyKey)) return [];
     seen.add(historyKey);
     const hit = run.points[run.struck.at(-1) ?? -1]?.call;
-    const isRepairedByRetry = (root.shapes ?? [shapeOf(root)]).includes(shapeOf(run));
+    const isRepairedByRetry = (root.shapes ?? [callSequenceOf(root)]).includes(callSequenceOf(run));
     return laterPoints(node)
       .filter(({ call }) => !isRepairedByRetry || call === hit)
       .flatMap((point) => {
@@ -149,7 +150,10 @@ const LAST_ROUND = Number.MAX_SAFE_INTEGER;
  * Returns the order in which single faults are run. Kinds of faults, actions and pairs of caller and callee take turns, so that none with hundreds of points
  * keeps the others waiting.
  */
-export function inTurns(schedules: readonly FaultSchedule[], comesLast?: ComesLast): readonly FaultSchedule[] {
+export function interleavedByFaultKind(
+  schedules: readonly FaultSchedule[],
+  comesLast?: ComesLast,
+): readonly FaultSchedule[] {
   const turns = new Map<string, number>();
   return schedules
     .map((schedule) => {
@@ -169,15 +173,18 @@ export function inTurns(schedules: readonly FaultSchedule[], comesLast?: ComesLa
     .map(({ schedule }) => schedule);
 }
 
-export const isRace = ({ fault }: Injection): boolean => faultNamed(fault).isConcurrent === true && fault !== 'rival';
-export const isTimed = (step: Injection): boolean =>
-  isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
+export const isUnforcedRace = ({ fault }: Injection): boolean =>
+  faultNamed(fault).isConcurrent === true && fault !== 'rival';
+export const dependsOnTiming = (step: Injection): boolean =>
+  isUnforcedRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
 
 /** Sorts failing schedules, so that one that needs no luck comes before a free race that is no shorter. */
-export function steadiestFirst<Run extends SearchedRun>(nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+export function mostReproducibleFirst<Run extends SearchedRun>(
+  nodes: readonly ScheduleWithRun<Run>[],
+): readonly ScheduleWithRun<Run>[] {
   const first = nodes[0]?.schedule ?? [];
-  const steady = nodes.filter(({ schedule }) => schedule.length <= first.length && !schedule.some(isTimed));
-  return first.some(isRace) ? [...new Set([...steady, ...nodes])] : nodes;
+  const steady = nodes.filter(({ schedule }) => schedule.length <= first.length && !schedule.some(dependsOnTiming));
+  return first.some(isUnforcedRace) ? [...new Set([...steady, ...nodes])] : nodes;
 }
 
 /** Returns a random number that depends on the seed and the schedule alone, so that every machine shards and samples alike. */
@@ -196,7 +203,7 @@ const shuffled = (seed: string, schedules: readonly FaultSchedule[]): readonly F
  */
 export function sampledChildren(
   planned: readonly FaultSchedule[],
-  level: readonly Node[],
+  level: readonly ScheduleWithRun[],
   count: number,
   seed: string,
 ): readonly FaultSchedule[] {

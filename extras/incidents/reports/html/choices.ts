@@ -4,12 +4,12 @@
  */
 import type { RecoveryCommand } from '../../../../properties/results/recovery.ts';
 import { type HtmlPart, html, type Markup } from '../../../../reports/html/markup.ts';
-import { choicesOf, commandWords } from '../words.ts';
+import { commandWords, permittedCommandGroups } from '../words.ts';
 
 export function choices(commands: readonly RecoveryCommand[]): HtmlPart {
   const refused = commands.filter(({ isPermitted }) => !isPermitted);
   return [
-    choicesOf(commands).map(([title, each]) => commandGroup(title, each)),
+    permittedCommandGroups(commands).map(([title, each]) => commandGroup(title, each)),
     refused.length > 0 &&
       html`<h3>Not yet</h3><ul>${refused.map((each) => html`<li><b>${commandWords(each)}</b>: ${each.because}</li>`)}</ul>`,
   ];

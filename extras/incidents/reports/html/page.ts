@@ -7,19 +7,25 @@
  * person. A step's `forward` and `inverse` list its own calls and those that undo it, and `remains` what stays even then.
  */
 import type { Recovery, RecoverySaga, RecoveryStep } from '../../../../properties/results/recovery.ts';
-import { counted, grouped } from '../../../../reports/characters.ts';
+import { countWithNoun, formatNumber } from '../../../../reports/characters.ts';
 import { htmlDocument, type PageAssets } from '../../../../reports/html/document.ts';
-import { type HtmlPart, html, type Markup, name } from '../../../../reports/html/markup.ts';
-import { distanceText, lengthText, nowText, type ReportClock, timeText } from '../../../../reports/text/moment.ts';
+import { type HtmlPart, html, isolatedName, type Markup } from '../../../../reports/html/markup.ts';
+import {
+  elapsedTimeText,
+  nowText,
+  type ReportClock,
+  relativeTimeText,
+  timeText,
+} from '../../../../reports/text/moment.ts';
 import { countRows } from '../count-rows.ts';
 import {
   callsWords,
-  checksWords,
-  closuresWords,
   deadlineWords,
   effectWords,
   identityWords,
+  reversalProofWords,
   stateWords,
+  statusQueryWords,
 } from '../words.ts';
 import { choices } from './choices.ts';
 
@@ -35,7 +41,9 @@ export function recoveryPage(recovery: Recovery, assets: PageAssets): string {
   /** The tone is the CSS class that colours the header: red, green or undecided, as for the verdict of that name. */
   const tone = urgent > 0 ? 'violated' : isJournalIntact ? 'held' : 'inconclusive';
   const title =
-    urgent === 0 ? 'No saga needs a person' : `${counted(urgent, 'saga')} ${urgent === 1 ? 'needs' : 'need'} a person`;
+    urgent === 0
+      ? 'No saga needs a person'
+      : `${countWithNoun(urgent, 'saga')} ${urgent === 1 ? 'needs' : 'need'} a person`;
   const others = sagas.slice(MOST_CARDS);
   const body = html`<header class="masthead ${tone}">
 <p class="run"><b>composite-finality</b> sagas, as of ${nowText(recovery)}</p>
@@ -46,11 +54,11 @@ ${journalNotes(recovery)}${unknownNames(recovery)}
 ${sagas.slice(0, MOST_CARDS).map((saga, index) => card(saga, recovery, index === 0))}
 ${
   others.length > 0 &&
-  html`<section id="others"><h2>${counted(others.length, 'more saga')}</h2><ul>${others
+  html`<section id="others"><h2>${countWithNoun(others.length, 'more saga')}</h2><ul>${others
     .slice(0, MOST_LISTED)
-    .map(({ saga, needs }) => html`<li><b>${name(saga)}</b> ${needs[0]?.says ?? 'is running'}</li>`)}</ul>${
+    .map(({ saga, needs }) => html`<li><b>${isolatedName(saga)}</b> ${needs[0]?.says ?? 'is running'}</li>`)}</ul>${
     others.length > MOST_LISTED &&
-    html`<p>And ${grouped(others.length - MOST_LISTED)} more, which <code>--json</code> has.</p>`
+    html`<p>And ${formatNumber(others.length - MOST_LISTED)} more, which <code>--json</code> has.</p>`
   }</section>`
 }
 <section id="counts"><h2>All sagas of this journal</h2><dl class="facts">${countRows(recovery).map(
@@ -62,8 +70,8 @@ ${
 
 function unknownNames({ journal: { unknownNames: names } }: Recovery): HtmlPart {
   if (names === undefined) return undefined;
-  const items = names.map(({ file, line, says }) => html`<li>${name(file)}, line ${line}: ${says}</li>`);
-  return html`<details><summary>The journal has ${counted(names.length, 'unknown name')}</summary><ul>${items}</ul></details>`;
+  const items = names.map(({ file, line, says }) => html`<li>${isolatedName(file)}, line ${line}: ${says}</li>`);
+  return html`<details><summary>The journal has ${countWithNoun(names.length, 'unknown name')}</summary><ul>${items}</ul></details>`;
 }
 
 function journalNotes({ journal }: Recovery): HtmlPart {
@@ -72,10 +80,10 @@ function journalNotes({ journal }: Recovery): HtmlPart {
   const summary =
     journal.timeUnit !== undefined && unread + missing === 0
       ? `Its times were taken to be ${journal.timeUnit}`
-      : `The journal is not whole: ${counted(unread, 'line')} cannot be read, ${counted(missing, 'number')} missing`;
+      : `The journal is not whole: ${countWithNoun(unread, 'line')} cannot be read, ${countWithNoun(missing, 'number')} missing`;
   return html`<details><summary>${summary}</summary><ul>${problems.map(
     ({ file, line, saga, reason }) =>
-      html`<li>${name(file)}, line ${line}${saga !== null && html` (${name(saga)})`}: ${reason}</li>`,
+      html`<li>${isolatedName(file)}, line ${line}${saga !== null && html` (${isolatedName(saga)})`}: ${reason}</li>`,
   )}</ul></details>`;
 }
 
@@ -83,15 +91,15 @@ function card(saga: RecoverySaga, clock: ReportClock, isOpen: boolean): Markup {
   const { needs, steps, commands, deadlines, owner, parties } = saga;
   const identity = identityWords(saga);
   return html`<details class="saga ${saga.state.replaceAll(' ', '-')}"${isOpen && { markup: ' open' }}>
-<summary><b>${name(saga.saga)}</b> ${stateWords(saga)} <small>${
+<summary><b>${isolatedName(saga.saga)}</b> ${stateWords(saga)} <small>${
     deadlines[0] === undefined
-      ? `open for ${lengthText(Math.max(0, clock.at - saga.startedAt), clock)}`
-      : `deadline ${distanceText(deadlines[0].at, clock)}`
+      ? `open for ${elapsedTimeText(Math.max(0, clock.at - saga.startedAt), clock)}`
+      : `deadline ${relativeTimeText(deadlines[0].at, clock)}`
   }</small></summary>
-${identity !== '' && html`<p class="hint">${name(identity)}</p>`}
+${identity !== '' && html`<p class="hint">${isolatedName(identity)}</p>`}
 ${needs.map(
   ({ says, since }) =>
-    html`<p class="need">${says}${since !== undefined && html` <small>${distanceText(since, clock)}</small>`}</p>`,
+    html`<p class="need">${says}${since !== undefined && html` <small>${relativeTimeText(since, clock)}</small>`}</p>`,
 )}
 ${choices(commands)}
 <h3>What it did</h3>
@@ -102,9 +110,9 @@ ${
     (each) => html`<li${each.isPassed && { markup: ' class="violated"' }}>${deadlineWords(each, clock)}</li>`,
   )}</ul>`
 }
-<dl class="facts"><div><dt>Owner</dt><dd>${name(owner ?? 'nobody is named')}</dd></div>${
+<dl class="facts"><div><dt>Owner</dt><dd>${isolatedName(owner ?? 'nobody is named')}</dd></div>${
     parties.length > 0 &&
-    html`<div><dt>Affected</dt><dd>${name(parties.map(({ party }) => party).join(', '))}</dd></div>`
+    html`<div><dt>Affected</dt><dd>${isolatedName(parties.map(({ party }) => party).join(', '))}</dd></div>`
   }<div><dt>Begun</dt><dd>${timeText(saga.startedAt, clock)}; last entry ${timeText(saga.lastAt, clock)}</dd></div></dl>
 </details>`;
 }
@@ -114,11 +122,11 @@ function stepLine(step: RecoveryStep, clock: ReportClock): Markup {
   const facts: readonly (readonly [string, string])[] = [
     ['called', [callsWords(forward, clock), remoteId].filter(Boolean).join(', ')],
     ['undone', callsWords(inverse, clock)],
-    ['by others', inverse.length === 0 ? '' : closuresWords(step, clock)],
-    ['status query', checksWords(checks, clock)],
+    ['by others', inverse.length === 0 ? '' : reversalProofWords(step, clock)],
+    ['status query', statusQueryWords(checks, clock)],
     ['stays in any case', remains.join(', ')],
   ];
-  return html`<b>${name(step.step)}</b> <span class="${step.isUnresolved ? 'violated' : 'optional'}">${effectWords(step)}</span>${
+  return html`<b>${isolatedName(step.step)}</b> <span class="${step.isUnresolved ? 'violated' : 'optional'}">${effectWords(step)}</span>${
     amount !== undefined && html` ${amount}`
   }${facts.filter(([, text]) => text !== '').map(([label, text]) => html`<br><small>${label}: ${text}</small>`)}`;
 }

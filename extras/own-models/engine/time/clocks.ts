@@ -14,8 +14,8 @@ import { type Nodes, UP } from '../nodes.ts';
 import type { GenericStep } from '../steps.ts';
 import { type ModelTables, Numbered, type ReactionRow } from '../tables.ts';
 import { type ClockId, clockOf, kindOf, NO_CLOCK, subjectOf } from './clock.ts';
-import { earliestTimes, type Gap } from './earliest-times.ts';
-import { constrained, delayed, includes, mostOf, type Zone } from './zone.ts';
+import { earliestTimes, type MinimumGap } from './earliest-times.ts';
+import { constrained, delayed, includes, upperBoundOf, type Zone } from './zone.ts';
 
 interface Timing {
   readonly clocks: readonly ClockId[];
@@ -50,7 +50,7 @@ export class Clocks {
   /** The indexes of the claims that have a deadline. */
   readonly deadlines: readonly number[];
   /** The property indexes of the claims with a deadline whose first condition has held in some state. */
-  readonly arisen = new Set<number>();
+  readonly triggeredDeadlines = new Set<number>();
   private readonly tables: ModelTables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
@@ -111,11 +111,11 @@ export class Clocks {
       if (missed.includes(deadline)) continue;
       const hasArisen = before.clocks.includes(deadline) || from?.holds(partyStates);
       if (!hasArisen) continue;
-      this.arisen.add(place);
+      this.triggeredDeadlines.add(place);
       if (!holds.holds(partyStates)) clocks.push(deadline);
     }
     const shape = this.lists.addAll(clocks).addAll(missed).number();
-    const restarted = row?.restarts ?? [];
+    const restarted = row?.restartedTimers ?? [];
     const change = this.lists.add(ended).addAll(restarted).number();
     const known = this.cache.get(timing, shape, change);
     if (known !== ABSENT) return known;
@@ -140,12 +140,12 @@ export class Clocks {
   }
 
   /** Whether something is due at once, so that no time can pass. */
-  isInstant(timing: number): boolean {
+  isDueAtOnce(timing: number): boolean {
     return this.timings.at(timing).clocks.some((clock) => this.rangeOf(clock).most === 0);
   }
 
   /** Says whether a timer can fire this often within one latency. If not, a full queue of its messages is only the backlog of a fault. */
-  outruns(timer: number, times: number): boolean {
+  firesWithinOneLatency(timer: number, times: number): boolean {
     return this.rangeOf(clockOf('timer', timer)).least * times <= this.time.latency * this.scale;
   }
 
@@ -163,7 +163,7 @@ export class Clocks {
   /** Returns the earliest ms at which each step of a schedule can be taken. If the last step misses a deadline, its time lies just past that deadline. */
   timesOf(steps: readonly ClockedStep[]): readonly number[] {
     /** In these constraints the start is step 0, so the given steps count from 1. */
-    const gaps: Gap[] = [];
+    const gaps: MinimumGap[] = [];
     let startedAt: readonly number[] = [];
     for (const [previous, { step, row, before, after }] of steps.entries()) {
       const now = previous + 1;
@@ -186,7 +186,7 @@ export class Clocks {
 
   private canBeMissed(timing: number, deadline: ClockId): boolean {
     const { clocks, zone } = this.timings.at(timing);
-    return clocks.includes(deadline) && mostOf(zone, 1 + clocks.indexOf(deadline)) > this.rangeOf(deadline).least;
+    return clocks.includes(deadline) && upperBoundOf(zone, 1 + clocks.indexOf(deadline)) > this.rangeOf(deadline).least;
   }
 
   /** Returns the part of a zone in which a step can end this clock. No step comes after a deadline without the step that misses it. */
@@ -243,7 +243,7 @@ export class Clocks {
   }
 }
 
-function endedBy({ kind, what, base }: GenericStep): ClockId {
+function endedBy({ kind, what, interruptedStep: base }: GenericStep): ClockId {
   if (base !== undefined) return endedBy(base);
   if (kind === 'deliver' || kind === 'lose') return clockOf('message', what);
   if (kind === 'timer') return clockOf('timer', what);
@@ -259,7 +259,7 @@ function placesBefore(
 ): readonly number[] {
   const endedPlace = before.indexOf(ended);
   const isRestarted = (clock: ClockId): boolean =>
-    kindOf(clock) === 'timer' && !!row?.restarts.includes(subjectOf(clock));
+    kindOf(clock) === 'timer' && !!row?.restartedTimers.includes(subjectOf(clock));
   const unclaimed = before.map((clock, place) => (place === endedPlace || isRestarted(clock) ? NO_CLOCK : clock));
   return after.map((clock) => {
     const place = unclaimed.indexOf(clock);

@@ -6,7 +6,7 @@ export type Zone = readonly number[];
 
 const sizeOf = (zone: Zone): number => Math.sqrt(zone.length);
 
-export const mostOf = (zone: Zone, clock: number): number => zone[clock * sizeOf(zone)] as number;
+export const upperBoundOf = (zone: Zone, clock: number): number => zone[clock * sizeOf(zone)] as number;
 
 /** Returns the part of the zone in which clock i exceeds clock j by at most `bound`, or undefined if that part is empty. */
 export function constrained(zone: Zone, i: number, j: number, bound: number): Zone | undefined {

@@ -11,28 +11,28 @@ import type { RoleDefinition } from '../../../../model/system/definition.ts';
 import type { PartyBound } from '../../../../properties/results/conformance-result.ts';
 import { handlingOf } from '../../system/active-handlers.ts';
 import { eventLimitsIn } from '../event-limits.ts';
-import type { HeldEvent } from '../held-events.ts';
+import type { HeldBackEvent } from '../held-events.ts';
 import type { TestedRole } from '../tested-role.ts';
 
 export const boundsOf = (tested: TestedRole): readonly PartyBound[] => [
   ...ofSearch(tested),
-  ...tested.searched.graph.held.all().map(ofHeldEvent),
+  ...tested.searched.graph.heldBackEvents.all().map(ofHeldEvent),
   ...ofEventLimits(tested),
   ...ofFaults(tested),
   ...ofCounts(tested),
 ];
 
 function ofSearch({ searched: { graph } }: TestedRole): readonly PartyBound[] {
-  const { beyondWithin } = graph.held;
+  const { beyondWithin } = graph.heldBackEvents;
   const within = { name: 'within', unseen: `steps that leave the model's bound \`within\`, such as ${beyondWithin}` };
   const capacity = {
     name: 'network.capacity',
     unseen: `steps that need a \`network.capacity\` above ${graph.capacity}, and all that follows them`,
   };
-  return [...(beyondWithin === undefined ? [] : [within]), ...(graph.lacksRoom ? [capacity] : [])];
+  return [...(beyondWithin === undefined ? [] : [within]), ...(graph.isLimitedByCapacity ? [capacity] : [])];
 }
 
-function ofHeldEvent({ by, role, type, example }: HeldEvent): PartyBound {
+function ofHeldEvent({ by, role, type, example }: HeldBackEvent): PartyBound {
   const reason = by === 'when' ? 'its `when` is false' : 'its guard has become false';
   return {
     name: `the ${by === 'when' ? '`when`' : 'guard'} of ${type} at ${role}`,

@@ -1,7 +1,7 @@
 /** The JSON-RPC contract of a party: `initialize`, which all roles have, and one method for each kind of event. It is also published as a JSON Schema. */
 import * as z from 'zod';
 import { type Contract, VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';
-import { code } from '../../../../conformance/kit/contract/names.ts';
+import { shortCodeSchema } from '../../../../conformance/kit/contract/names.ts';
 import { EVENT_METHODS, logLineSchema } from '../wire.ts';
 
 const object = z.looseObject;
@@ -16,7 +16,7 @@ const PARTY_METHODS = {
     }),
     result: object({
       protocolVersion: z.string(),
-      party: object({ name: code, version: code }),
+      party: object({ name: shortCodeSchema, version: shortCodeSchema }),
       capabilities: object({ callTimeoutMs: z.int().min(1).max(600_000).optional() }).default({}),
     }),
   },

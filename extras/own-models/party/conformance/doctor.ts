@@ -3,7 +3,7 @@
  * checks the form of the responses, and only mentions whether they match the model.
  */
 
-import { type NoteStep, noteIntroduction } from '../../../../conformance/harness/runner/doctor.ts';
+import { checkInitializeResponse, type RecordCheckupStep } from '../../../../conformance/harness/runner/doctor.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import type { Stimulus } from '../stimulus.ts';
 import type { TestedRole } from '../tested-role.ts';
@@ -21,10 +21,10 @@ function sampleOf(tested: TestedRole, party: string): readonly Stimulus[] {
   return own.reduce((best, each) => (kindsIn(each) > kindsIn(best) ? each : best));
 }
 
-export async function checkUp(tested: TestedRole, trial: PartyTrial, note: NoteStep): Promise<void> {
+export async function runPartyDoctor(tested: TestedRole, trial: PartyTrial, note: RecordCheckupStep): Promise<void> {
   const { party } = await trial.start();
   note('initialize', true, `${party.name} ${party.version}`);
-  noteIntroduction(note, trial.incarnations, ['callTimeoutMs']);
+  checkInitializeResponse(note, trial.incarnations, ['callTimeoutMs']);
   for (const stimulus of sampleOf(tested, trial.party)) {
     /** The program has not started this timer or promise, so the test cannot go on. */
     if (trial.comparison.requestFor(stimulus) === undefined) break;
@@ -36,7 +36,7 @@ export async function checkUp(tested: TestedRole, trial: PartyTrial, note: NoteS
       differences.length === 0 ? 'it reacts as the model does' : "the response is well formed, but not yet the model's";
     note(`party.${stimulus.kind}`, true, `${subject} ${happened}: ${outcome}`);
   }
-  const { hidden, unknown } = trial.comparison.state;
+  const { unreported: hidden, unknown } = trial.comparison.state;
   const verdict = verdictOnFields(hidden, tested.readFields());
   const isReported = verdict.verdict === 'passed';
   note('state', isReported, 'why' in verdict ? verdict.why : 'it reports all that the properties read', null, true);

@@ -1,9 +1,9 @@
 /** Decides what follows if a program does not report some fields of its state. A missing field that a property reads prevents a pass. Any other gets a note. */
 import { type Remark, remark } from '../../../../properties/results/remarks/index.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
-import { STATE } from '../state.ts';
+import { STATE_FIELD } from '../state.ts';
 
-const placeOf = (field: string): string => (field === STATE ? 'state.value' : `state.context.${field}`);
+const placeOf = (field: string): string => (field === STATE_FIELD ? 'state.value' : `state.context.${field}`);
 
 /** `unreported` has the fields that were not reported. `read` maps each field that a property reads to that property. */
 export function verdictOnFields(unreported: ReadonlySet<string>, read: ReadonlyMap<string, string>): CheckVerdict {

@@ -15,7 +15,7 @@ import { type Remark, remark } from '../../../../properties/results/remarks/inde
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { changesText } from '../../engine/narration.ts';
-import { type HistoryEntry, placeText } from '../joint/histories.ts';
+import { type HistoryEntry, logPositionText } from '../joint/histories.ts';
 import type { ShownStep } from '../joint/judged-order.ts';
 import type { JointOutcome, JointVerdicts } from '../joint/verdicts.ts';
 import { messagesText } from '../messages.ts';
@@ -56,7 +56,7 @@ function wordsOf({ entry, before, observed }: ShownStep): string {
   const beside = observed.map(({ observer, before: from, after }) => {
     return ` [${observer.id}: ${excerpt(changesText(observer.view(from), observer.view(after)))}]`;
   });
-  return `${excerpt(leadOf(entry))} (${placeText(entry)})${follows && `: ${excerpt(follows)}`}${beside.join('')}`;
+  return `${excerpt(leadOf(entry))} (${logPositionText(entry)})${follows && `: ${excerpt(follows)}`}${beside.join('')}`;
 }
 
 const partyOf = ({ entry }: ShownStep): string => entry.history.seat.id;
@@ -83,7 +83,7 @@ function casesOf({ id, name, rule, harm, cause, fix, isRequired, outcome }: Join
   const { saw, steps, doubt } = outcome;
   const schedule = steps.map((step) => ({ text: `${partyOf(step)} ${wordsOf(step)}`, from: partyOf(step), to: null }));
   const shown = { ...passed, schedule, ...(steps.length > 0 && { timeline: timelineOf(steps) }) };
-  const place = steps.slice(-1).map(({ entry }) => `, after ${placeText(entry)}`);
+  const place = steps.slice(-1).map(({ entry }) => `, after ${logPositionText(entry)}`);
   if (doubt !== undefined) {
     const warning = `${saw}${place.join('')}; ${doubt}`;
     return [

@@ -7,7 +7,7 @@
 import { scheduleId } from '../../../../conformance/harness/search/saved.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
-import { placeText } from '../joint/histories.ts';
+import { logPositionText } from '../joint/histories.ts';
 import { jointVerdicts } from '../joint/verdicts.ts';
 import type { LogCheck, LogFailure, LoggedStep } from '../log-check.ts';
 import { hiddenFieldsNote, unknownFieldNotes, verdictOnFields } from './fields.ts';
@@ -29,7 +29,7 @@ export function resultOfLog(
   check: LogCheck,
   { name, logs, isComplete, system, readFields }: CheckedLog,
 ): ConformanceResult {
-  const { failure, hidden, lines, judged, parties } = check;
+  const { failure, unreportedFields: hidden, lines, comparedLines: judged, parties } = check;
   const fieldsVerdict = (): CheckVerdict =>
     [...hidden]
       .flatMap(([role, fields]) => (fields.size === 0 ? [] : verdictOnFields(fields, readFields(role))))
@@ -50,7 +50,10 @@ export function resultOfLog(
   return { ...result, cases: [...cases, ...joint.cases], ...(isComplete && { options: '--complete' }) };
 }
 
-function jointOf({ system, histories, failure, gap }: LogCheck, isComplete: boolean): ReturnType<typeof jointCases> {
+function jointOf(
+  { system, histories, failure, whyLinesWereSkipped: gap }: LogCheck,
+  isComplete: boolean,
+): ReturnType<typeof jointCases> {
   /** A line that cannot be read may be the last one of any party, so logs with a gap do not count as complete. */
   if (failure === undefined)
     return jointCases(jointVerdicts(system, histories, isComplete && gap === undefined), isComplete);
@@ -69,7 +72,7 @@ const freshStartsNote = ({ freshStarts }: LogCheck): readonly string[] =>
         'whether data has outlived a crash where a running party logs party.start again: log party.restart after a crash',
       ];
 
-function linesVerdict({ gap, judged, records }: LogCheck): CheckVerdict {
+function linesVerdict({ whyLinesWereSkipped: gap, comparedLines: judged, records }: LogCheck): CheckVerdict {
   if (gap === undefined && judged > 0) return { verdict: 'passed' };
   const after = records > judged ? `; ${records - judged} of ${records} events are not judged` : '';
   return { verdict: 'could not run', fault: 'limit', why: gap === undefined ? 'the log is empty' : `${gap}${after}` };
@@ -79,12 +82,12 @@ function failedLine({ party, steps }: LogFailure): CaseResult {
   const last = steps.at(-1) as LoggedStep;
   const failed = last.differences.map(({ rule, model, program }) => ({
     clause: rule,
-    saw: `${placeText(last)}: ${differenceText(model, program)}`,
+    saw: `${logPositionText(last)}: ${differenceText(model, program)}`,
   }));
   return failedCase('log', {
     id: scheduleId('party', failed),
     party,
-    steps: steps.map((step) => ({ ...step, happened: `${step.happened} (${placeText(step)})` })),
+    steps: steps.map((step) => ({ ...step, happened: `${step.happened} (${logPositionText(step)})` })),
     failed,
     reproduced: [1, 1],
   });

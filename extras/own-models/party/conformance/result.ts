@@ -8,7 +8,7 @@
 
 import { ruleNamed } from '../../../../conformance/harness/contract/rules.ts';
 import { POWER_CASE } from '../../../../conformance/harness/power/coverage.ts';
-import { clausesOf } from '../../../../conformance/harness/runner/clause-results.ts';
+import { resultsByClause } from '../../../../conformance/harness/runner/clause-results.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
 import { type Remark, remarksField, textsOf } from '../../../../properties/results/remarks/index.ts';
@@ -108,7 +108,7 @@ export function resultWith({ party, cases, remarks, ...particular }: Particular)
     requirements: party.role === undefined ? party.system : `${party.role} of ${party.system}`,
     profile: null,
     level: 'MUST',
-    clauses: clausesOf(rows, cases, (id) => ruleNamed(id, RULES)),
+    clauses: resultsByClause(rows, cases, (id) => ruleNamed(id, RULES)),
     cases,
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,

@@ -6,10 +6,14 @@
  * target is broken. A target's `cannotCrash` is the reason why it cannot be killed, or null.
  */
 
-import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
+import {
+  POWER_CASE,
+  POWER_LOSS_NOT_TESTED_TEXT,
+  PowerCoverage,
+} from '../../../../conformance/harness/power/coverage.ts';
 import { powerLossFor } from '../../../../conformance/harness/power/run.ts';
 import { sortedRemarks } from '../../../../conformance/harness/runner/target-facts.ts';
-import { pooled } from '../../../../conformance/harness/search/pooled.ts';
+import { mapInWorkerPool } from '../../../../conformance/harness/search/pooled.ts';
 import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
 import { yieldToEventLoop } from '../../../../conformance/io/clock.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
@@ -119,7 +123,7 @@ export class PartyRun {
     const { durable = [] } = tested.definition;
     if (power !== undefined) return resultIfBlocked(cases, POWER_CASE) === undefined ? power.limitations : [];
     const keepsData = durable === true || durable.length > 0;
-    return keepsData && canCrash(tested) && settings.target.runsInHarness !== true ? [WITHOUT_POWER_LOSS] : [];
+    return keepsData && canCrash(tested) && settings.target.runsInHarness !== true ? [POWER_LOSS_NOT_TESTED_TEXT] : [];
   }
 
   private count(events: number): void {
@@ -145,7 +149,7 @@ export class PartyRun {
       if (hasPassed(testResult)) eventsOfPassed[index] = testResult.steps.length;
       else outcomes[index] = testResult;
     };
-    await pooled([...paths.entries()], settings.target.severalAtOnce ? settings.jobs : 1, runOne);
+    await mapInWorkerPool([...paths.entries()], settings.target.severalAtOnce ? settings.jobs : 1, runOne);
     const failing = outcomes.findIndex((each) => each !== undefined && hasFailed(each));
     /** Which of the tests after a failure have run depends on timing, so they do not count. */
     for (const [index, events] of eventsOfPassed.slice(0, failing < 0 ? undefined : failing).entries()) {

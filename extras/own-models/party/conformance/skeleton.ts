@@ -3,10 +3,10 @@
  * placeholders such as `%EVENTS%`, whose names are the keys that `partsOf` returns.
  */
 import { readFileSync } from 'node:fs';
-import { packaged } from '../../../../conformance/io/package-files.ts';
+import { pathInPackage } from '../../../../conformance/io/package-files.ts';
 import { eventText } from '../../../../model/system/data.ts';
 import { toJsonForm } from '../json-form.ts';
-import { hasStates, STATE } from '../state.ts';
+import { hasStates, STATE_FIELD } from '../state.ts';
 import type { TestedRole } from '../tested-role.ts';
 
 export interface Language {
@@ -72,7 +72,9 @@ function partsOf(tested: TestedRole, { comment, branch }: Language): Readonly<Re
   return {
     ROLE: [tested.name],
     FIRST_STATE: [jsonLiteral({ value: hasStates(value) ? value : null, context: fields })],
-    DURABLE: [(durable === true ? [STATE, ...tested.fields] : durable).map((each) => JSON.stringify(each)).join(', ')],
+    DURABLE: [
+      (durable === true ? [STATE_FIELD, ...tested.fields] : durable).map((each) => JSON.stringify(each)).join(', '),
+    ],
     EVENTS: [...examples].flatMap(([type, example]) => branch(type, note(example))),
     TIMERS: notes(
       [...timers].map((each) => `The model's timer ${each}`),
@@ -88,7 +90,7 @@ function partsOf(tested: TestedRole, { comment, branch }: Language): Readonly<Re
 /** A placeholder that stands alone in its line becomes any number of lines with its indentation. */
 export function skeletonOf(tested: TestedRole, language: Language): string {
   const parts = partsOf(tested, language);
-  const template = readFileSync(packaged(`starters/party/party.${language.extension}.template`), 'utf8');
+  const template = readFileSync(pathInPackage(`starters/party/party.${language.extension}.template`), 'utf8');
   return template.replace(/^([ \t]*)%([A-Z_]+)%\n|%([A-Z_]+)%/gm, (_, indent, block, word) =>
     word === undefined ? (parts[block] ?? []).map((line) => `${indent}${line}\n`).join('') : (parts[word]?.[0] ?? ''),
   );

@@ -21,7 +21,7 @@ import { PARTY_RULES } from '../difference.ts';
 import type { PartyTest } from '../stimulus.ts';
 import type { TestedRole } from '../tested-role.ts';
 import { PARTY_CONTRACT } from './contract.ts';
-import { checkUp } from './doctor.ts';
+import { runPartyDoctor } from './doctor.ts';
 import { adaptedParty } from './objects.ts';
 import { PartyTrial } from './trial.ts';
 
@@ -63,7 +63,7 @@ export function roleOf(tested: TestedRole): Role {
     },
     notApplicable: () => null,
     run: (each, trial) => trial.runStimuli(each.test.stimuli),
-    doctor: (trial, note) => checkUp(tested, trial, note),
+    doctor: (trial, note) => runPartyDoctor(tested, trial, note),
   });
 }
 
@@ -124,7 +124,7 @@ export class PartyTestRunner {
     const { onTranscript: _, ...quietSettings } = settings;
     const { result, power, facts, transcript } = await runTrial(row, this.state.contextWith(quietSettings));
     this.state.addFacts(facts);
-    for (const field of seen.trial?.comparison.state.hidden ?? []) this.hiddenFields.add(field);
+    for (const field of seen.trial?.comparison.state.unreported ?? []) this.hiddenFields.add(field);
     for (const field of seen.trial?.comparison.state.unknown ?? []) this.unknownFields.add(field);
     const { steps = [], hasTimedOut = false } = seen.trial ?? {};
     return {

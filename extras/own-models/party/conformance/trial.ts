@@ -3,13 +3,13 @@
  * the model's reaction. `incarnations` are the program's successive processes: a restart kills one, and starts the next on the same data folder.
  *
  * The base class's `check` records whether a rule holds, and adds a broken one to `failures`. Throwing `NotJudged` or `CouldNotRun` ends the test
- * without a verdict. `pullPlug` kills the process at once, and `cannotCrash` is the reason why the target cannot be killed, or null.
+ * without a verdict. `killAtOnce` kills the process at once, and `cannotCrash` is the reason why the target cannot be killed, or null.
  */
 
 import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';
 import type { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
 import type { Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
-import { CouldNotRun, NotJudged, TimedOut, Unanswered } from '../../../../conformance/io/could-not-run.ts';
+import { CouldNotRun, NotJudged, TimedOut, UnansweredCall } from '../../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
@@ -99,7 +99,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
         : `it answers ${method} with an error: ${excerpt(answer.message)}`;
     } catch (error) {
       if (error instanceof TimedOut) this.hasTimedOut = true;
-      if (error instanceof Unanswered) return error.message;
+      if (error instanceof UnansweredCall) return error.message;
       if (!(error instanceof CouldNotRun) || error.fault !== 'adapter') throw error;
       const { subject, happened } = this.comparison.unanswered(stimulus);
       throw new CouldNotRun('adapter', `when ${subject} ${happened}, ${error.message}`);
@@ -108,7 +108,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
 
   /** Kills and restarts the program. Returns why it does not come back, if so. It has started once, so its saved data is to blame. */
   private async killAndRestart(): Promise<string | undefined> {
-    this.incarnations.pullPlug();
+    this.incarnations.killAtOnce();
     try {
       await this.start();
       return undefined;

@@ -12,7 +12,7 @@ import type { RoleDefinition, SystemDefinition } from '../../../../model/system/
 import type { PartyEvent } from '../../../../model/system/model.ts';
 import { maySendAfter } from '../../system/further-sends.ts';
 import { comparedText } from '../json-form.ts';
-import { type Histories, type HistoryEntry, type PartyHistory, placeText } from './histories.ts';
+import { type Histories, type HistoryEntry, logPositionText, type PartyHistory } from './histories.ts';
 
 export interface Send {
   readonly sender: PartyHistory;
@@ -32,10 +32,10 @@ interface Link {
   arrived: number;
 }
 
-export const receiptText = (entry: HistoryEntry): string =>
-  `${entry.history.seat.id} takes ${eventText(entry.event as PartyEvent)} from ${entry.event?.from} (${placeText(entry)})`;
+export const receivedMessageText = (entry: HistoryEntry): string =>
+  `${entry.history.seat.id} takes ${eventText(entry.event as PartyEvent)} from ${entry.event?.from} (${logPositionText(entry)})`;
 
-export const missingText = ({ repeated }: Histories, id: string): string =>
+export const missingLogText = ({ startedMoreThanOnce: repeated }: Histories, id: string): string =>
   repeated.has(id) ? `${id} starts more than once, so the logs are not those of one run` : `there is no log of ${id}`;
 
 export class Causes {
@@ -58,7 +58,7 @@ export class Causes {
       /** A crash inside a step may come after the step's messages and before its line in the log. */
       const mayLackSends = role.atomic === false && hasCrashed;
       const isAll = isComplete || !this.maySendMore(history, role, hasCrashed);
-      if (isAll && history.cut === undefined && !mayLackSends) this.complete.add(history);
+      if (isAll && history.whyTruncated === undefined && !mayLackSends) this.complete.add(history);
       this.addSendsOf(history, mayLackSends);
     }
     for (const { entries } of histories.all.values())
@@ -94,13 +94,16 @@ export class Causes {
   private match(entry: HistoryEntry, histories: Histories): void {
     const from = String(entry.event?.from);
     const sender = histories.all.get(from);
-    if (sender === undefined) return void this.of.set(entry, missingText(histories, from));
+    if (sender === undefined) return void this.of.set(entry, missingLogText(histories, from));
     const [link, text] = [this.linkOf(from, entry.history.seat.id), comparedText(entry.event)];
     const allowed = this.nextSend(link, text);
     const [first] = link.equal.get(text)?.sends ?? [];
     if (allowed !== undefined) this.of.set(entry, allowed);
     else if (!this.complete.has(sender))
-      this.of.set(entry, sender.cut ?? `${receiptText(entry)}, whose log does not show that send, and may be cut`);
+      this.of.set(
+        entry,
+        sender.whyTruncated ?? `${receivedMessageText(entry)}, whose log does not show that send, and may be cut`,
+      );
     else if (first === undefined) this.neverSent ??= entry;
     else {
       this.of.set(entry, first);

@@ -7,7 +7,7 @@
  */
 import { dataText } from '../../../../model/system/data.ts';
 import type { PartyEvent, StateView } from '../../../../model/system/model.ts';
-import type { Expected, Seat } from '../model-party.ts';
+import type { ExpectedReaction, Seat } from '../model-party.ts';
 import type { Stimulus } from '../stimulus.ts';
 
 /** Where a line stands. `file` is known only among several logs. */
@@ -17,7 +17,7 @@ export interface LogPosition {
   readonly line: number;
 }
 
-export const placeText = ({ file, line }: LogPosition): string =>
+export const logPositionText = ({ file, line }: LogPosition): string =>
   `line ${line}${file === undefined ? '' : ` of ${file}`}`;
 
 export interface HistoryEntry extends LogPosition {
@@ -26,7 +26,7 @@ export interface HistoryEntry extends LogPosition {
   readonly kind: Stimulus['kind'] | 'crash';
   readonly event: PartyEvent | undefined;
   readonly isIgnored: boolean;
-  readonly sends: Expected['sends'];
+  readonly sends: ExpectedReaction['sends'];
   /** The machine's state after the step. Entries share this object, so read the context from the field below. */
   readonly state: Omit<StateView, 'context'>;
   readonly context: StateView['context'];
@@ -37,7 +37,7 @@ export interface PartyHistory {
   /** The first entry is the party's start. */
   readonly entries: HistoryEntry[];
   /** Why the party's later lines are not among the entries, if so. */
-  cut: string | undefined;
+  whyTruncated: string | undefined;
   hasEnded: boolean;
 }
 
@@ -51,7 +51,7 @@ export class Histories {
   /** The histories by the id of their party. */
   readonly all = new Map<string, PartyHistory>();
   /** The parties that have started more than once. Nothing tells which of those runs a message is from, so they have no history. */
-  readonly repeated = new Set<string>();
+  readonly startedMoreThanOnce = new Set<string>();
   private readonly states = new Map<string, StateView>();
   private readonly events = new Map<string, PartyEvent>();
   private bytes = 0;
@@ -60,20 +60,20 @@ export class Histories {
   begin(seat: Seat): PartyHistory | undefined {
     const earlier = this.all.get(seat.id);
     if (earlier !== undefined) {
-      earlier.cut = 'it starts again';
+      earlier.whyTruncated = 'it starts again';
       this.all.delete(seat.id);
-      this.repeated.add(seat.id);
+      this.startedMoreThanOnce.add(seat.id);
     }
-    if (this.repeated.has(seat.id)) return undefined;
-    const history: PartyHistory = { seat, entries: [], cut: undefined, hasEnded: false };
+    if (this.startedMoreThanOnce.has(seat.id)) return undefined;
+    const history: PartyHistory = { seat, entries: [], whyTruncated: undefined, hasEnded: false };
     this.all.set(seat.id, history);
     return history;
   }
 
   /** Adds the entries of one line. A message that the party lets wait is still on its way, and so makes none. */
-  add(history: PartyHistory, { file, line }: LogPosition, stimulus: Stimulus, expected: Expected): void {
-    if (this.bytes > BYTES.most && stimulus.kind !== 'start') history.cut ??= TOO_LONG;
-    if (history.cut !== undefined || expected.waits) return;
+  add(history: PartyHistory, { file, line }: LogPosition, stimulus: Stimulus, expected: ExpectedReaction): void {
+    if (this.bytes > BYTES.most && stimulus.kind !== 'start') history.whyTruncated ??= TOO_LONG;
+    if (history.whyTruncated !== undefined || expected.waits) return;
     const given = stimulus.kind === 'timer' ? stimulus.timer.event : 'event' in stimulus ? stimulus.event : undefined;
     const event = given && this.shared(given);
     const push = (kind: HistoryEntry['kind'], view: StateView, sends: HistoryEntry['sends']): void => {

@@ -21,7 +21,7 @@ import { type Observer, PENDING, VIOLATED } from '../../system/observer.ts';
 import { notingReads } from '../../system/when-reads.ts';
 import { comparedText } from '../json-form.ts';
 import type { HistoryEntry } from './histories.ts';
-import { type LoggedWorld, LogMissing } from './logged-world.ts';
+import { type LoggedGlobalState, LogMissing } from './logged-world.ts';
 
 export interface ShownStep {
   readonly entry: HistoryEntry;
@@ -66,14 +66,14 @@ export class JudgedOrder {
   /** True if the `when` of some event has read another party, so that more than messages orders the steps. */
   readsOthers = false;
   /** True if an event, or the output of a promise, is none of those that its role lists. */
-  hasOwnData = false;
+  hasUnlistedData = false;
   private readonly system: SystemDefinition;
-  private readonly world: LoggedWorld;
+  private readonly world: LoggedGlobalState;
   private readonly watches = new Map<Observer, Watch>();
   private readonly recent: ShownStep[] = [];
   private isBeyondBounds = false;
 
-  constructor(system: SystemDefinition, world: LoggedWorld, observers: readonly Observer[]) {
+  constructor(system: SystemDefinition, world: LoggedGlobalState, observers: readonly Observer[]) {
     this.system = system;
     this.world = world;
     for (const each of observers)
@@ -152,7 +152,7 @@ export class JudgedOrder {
       (each) => (Object(each).type ?? Object(each).event.type) === event?.type,
     );
     const exact = ofType.filter((each) => comparedText('type' in each ? each : each.event) === comparedText(event));
-    this.hasOwnData ||= exact.length === 0;
+    this.hasUnlistedData ||= exact.length === 0;
     const answers = (exact.length > 0 ? exact : ofType).map((each) => {
       if ('type' in each) return true;
       const when = notingReads(each.when as unknown as PartyCondition, seat.role, noteRead);
@@ -164,7 +164,7 @@ export class JudgedOrder {
   private noteOutput({ history: { seat }, event }: HistoryEntry): void {
     const listed = Object.values(this.system.roles[seat.role]?.invokes ?? {}).flatMap(({ outputs = [] }) => outputs);
     if (event?.output === undefined || listed.length === 0) return;
-    this.hasOwnData ||= !listed.map(comparedText).includes(comparedText(event.output));
+    this.hasUnlistedData ||= !listed.map(comparedText).includes(comparedText(event.output));
   }
 
   private checkInvariants(invariants: readonly ModelProperty[]): void {

@@ -3,15 +3,15 @@
  * log throws `LogMissing`, so that the condition counts as undecided.
  */
 import type { SystemDefinition } from '../../../../model/system/definition.ts';
-import { type GlobalStateView, idsOf, type PartyView } from '../../../../model/system/model.ts';
-import { missingText } from './causes.ts';
+import { type GlobalStateView, type PartyView, partyIdsOfRole } from '../../../../model/system/model.ts';
+import { missingLogText } from './causes.ts';
 import type { Histories, HistoryEntry } from './histories.ts';
 
 /** The ids of the parties by role. */
-export type Cast = ReadonlyMap<string, readonly string[]>;
+export type PartyIdsByRole = ReadonlyMap<string, readonly string[]>;
 
 /** Returns the parties that the logs list. A role that no log lists has the parties of the model. */
-export function castIn({ roles }: SystemDefinition, { all }: Histories): Cast {
+export function partyIdsInLogs({ roles }: SystemDefinition, { all }: Histories): PartyIdsByRole {
   const seats = [...all.values()].map(({ seat }) => seat);
   const listedIn = (role: string): readonly string[] => [
     ...seats.flatMap(({ parties }) => (Object.hasOwn(parties, role) ? (parties[role] ?? []) : [])),
@@ -21,7 +21,7 @@ export function castIn({ roles }: SystemDefinition, { all }: Histories): Cast {
   return new Map(
     Object.entries(roles).map(([role, definition]) => {
       const listed = [...new Set(listedIn(role))].sort(byNumber);
-      return [role, listed.length > 0 ? listed : idsOf(role, definition)];
+      return [role, listed.length > 0 ? listed : partyIdsOfRole(role, definition)];
     }),
   );
 }
@@ -39,13 +39,13 @@ function withoutLog(id: string, why: string): PartyView {
   });
 }
 
-export class LoggedWorld {
+export class LoggedGlobalState {
   readonly world: GlobalStateView;
   private readonly views = new Map<string, PartyView>();
 
-  constructor(partyIds: Cast, histories: Histories) {
+  constructor(partyIds: PartyIdsByRole, histories: Histories) {
     const { views } = this;
-    for (const id of [...partyIds.values()].flat()) views.set(id, withoutLog(id, missingText(histories, id)));
+    for (const id of [...partyIds.values()].flat()) views.set(id, withoutLog(id, missingLogText(histories, id)));
     const roles = [...partyIds].map(([role, ids]) => [
       role,
       { enumerable: true, get: () => ids.map((id) => views.get(id)) },

@@ -2,14 +2,14 @@
  * Merges the histories of all parties into one order in which their steps can have happened: first all parties start, and each message is sent before
  * it is received. This is a topological sort, which the constructor carries out. `causes` gives the send of each received message.
  */
-import { type Causes, receiptText, type Send } from './causes.ts';
+import { type Causes, receivedMessageText, type Send } from './causes.ts';
 import type { HistoryEntry, PartyHistory } from './histories.ts';
 
 export class CausalOrder {
   /** The order. It lacks the steps that follow from a message whose send is not known. */
   readonly entries: HistoryEntry[] = [];
   /** The first reason why some steps are left out. */
-  lacks: string | undefined;
+  whyIncomplete: string | undefined;
   /** A message that was received although its only sends follow from its own arrival. */
   takenTooEarly: HistoryEntry | undefined;
   private readonly causes: Causes;
@@ -53,7 +53,7 @@ export class CausalOrder {
     for (let last = waiting.at(-1); last !== undefined; last = waiting.at(-1)) {
       const cause = this.causeOfNext(last);
       if (typeof cause === 'string') {
-        this.lacks ??= cause;
+        this.whyIncomplete ??= cause;
         break;
       }
       if (cause === undefined || (this.done.get(cause.sender) ?? 0) > cause.step) {
@@ -71,7 +71,7 @@ export class CausalOrder {
   /** A cycle is a violation only if each of its sends is the first of its kind. Otherwise a duplicate of an earlier message would explain it. */
   private noteCycle(parties: readonly PartyHistory[]): void {
     const entry = this.nextOf(parties[0] as PartyHistory) as HistoryEntry;
-    this.lacks ??= `${receiptText(entry)} before that can have been sent`;
+    this.whyIncomplete ??= `${receivedMessageText(entry)} before that can have been sent`;
     if (parties.every((party) => (this.causeOfNext(party) as Send).isFirst)) this.takenTooEarly ??= entry;
   }
 }

@@ -13,10 +13,10 @@ import type { ModelProperty } from '../../../../model/system/model.ts';
 import { eventTypesOf } from '../../system/observed-events.ts';
 import { chartsOf, observersOf } from '../../system/observed-parties.ts';
 import type { Observer } from '../../system/observer.ts';
-import { Causes, missingText, receiptText } from './causes.ts';
+import { Causes, missingLogText, receivedMessageText } from './causes.ts';
 import type { Histories, HistoryEntry } from './histories.ts';
 import { JudgedOrder, SHOWN_STEPS, type ShownStep } from './judged-order.ts';
-import { type Cast, castIn, LoggedWorld } from './logged-world.ts';
+import { LoggedGlobalState, type PartyIdsByRole, partyIdsInLogs } from './logged-world.ts';
 import { CausalOrder } from './order.ts';
 
 export type JointOutcome =
@@ -73,7 +73,8 @@ function outcomeOfMessages(
 ): JointOutcome {
   const entry = neverSent ?? takenTooEarly;
   const how = neverSent === undefined ? ' before that can have been sent' : ', which has never sent it';
-  if (entry !== undefined) return { verdict: 'violated', saw: `${receiptText(entry)}${how}`, steps: stepsUpTo(entry) };
+  if (entry !== undefined)
+    return { verdict: 'violated', saw: `${receivedMessageText(entry)}${how}`, steps: stepsUpTo(entry) };
   if (lacks !== undefined) return { verdict: 'not judged', why: lacks };
   return of.size === 0 ? { verdict: 'left out', why: 'no party takes a message' } : { verdict: 'held' };
 }
@@ -90,10 +91,14 @@ interface Circumstances {
 }
 
 /** A property may be written for the numbers of its model, as in `taken <= 5`, whereas a log may have any. Returns how the logs differ in that way. */
-function differenceFromModelOf({ roles }: SystemDefinition, partyIds: Cast, [order]: readonly JudgedOrder[]): string | undefined {
+function differenceFromModelOf(
+  { roles }: SystemDefinition,
+  partyIds: PartyIdsByRole,
+  [order]: readonly JudgedOrder[],
+): string | undefined {
   const other = Object.entries(roles).find(([role, { count = 1 }]) => partyIds.get(role)?.length !== count);
   if (other !== undefined) return `the model has another number of parties of ${other[0]}`;
-  return order?.hasOwnData === true ? 'the logs have events with data that the model does not list' : undefined;
+  return order?.hasUnlistedData === true ? 'the logs have events with data that the model does not list' : undefined;
 }
 
 function doubtAbout(
@@ -133,11 +138,11 @@ function outcomeOf(claim: ModelProperty, circumstances: Circumstances): JointOut
 
 /** `isComplete` is the user's statement that the run is over, and that no party has done more than its log shows. */
 export function jointVerdicts(system: SystemDefinition, histories: Histories, isComplete: boolean): JointVerdicts {
-  const [partyIds, charts] = [castIn(system, histories), chartsOf(system)];
+  const [partyIds, charts] = [partyIdsInLogs(system, histories), chartsOf(system)];
   /** The parties start in the order of the model, whatever that of the files is. */
   const all = [...new Set([...partyIds.values()].flat())].flatMap((id) => histories.all.get(id) ?? []);
   const missing = [...partyIds].flatMap(([role, ids]) =>
-    ids.filter((id) => !histories.all.has(id)).map((id) => ({ role, why: missingText(histories, id) })),
+    ids.filter((id) => !histories.all.has(id)).map((id) => ({ role, why: missingLogText(histories, id) })),
   );
   const whyLogIsMissingFor = (observer: Observer): string | undefined =>
     missing.find(({ role }) => observer.handlersFor(eventTypesOf(role, charts)).length > 0)?.why;
@@ -149,16 +154,27 @@ export function jointVerdicts(system: SystemDefinition, histories: Histories, is
   const causes = new Causes(system, histories, isComplete);
   const byTurns = new CausalOrder(all, causes);
   const checkOrder = ({ entries }: CausalOrder): JudgedOrder =>
-    new JudgedOrder(system, new LoggedWorld(partyIds, histories), usableObservers).follow(entries, invariants);
+    new JudgedOrder(system, new LoggedGlobalState(partyIds, histories), usableObservers).follow(entries, invariants);
   const firsts = all.length > 1 ? all.slice(0, MAX_ORDERS - 1) : [];
   const orders = [checkOrder(byTurns), ...firsts.map((first) => checkOrder(new CausalOrder(all, causes, first)))];
 
-  const lacks = all.length === 0 ? missing[0]?.why : (byTurns.lacks ?? all.find(({ cut }) => cut !== undefined)?.cut);
+  const lacks =
+    all.length === 0
+      ? missing[0]?.why
+      : (byTurns.whyIncomplete ?? all.find(({ whyTruncated: cut }) => cut !== undefined)?.whyTruncated);
   const mayGoOn = lacks ?? (isComplete ? undefined : 'the run may have gone on: if it is over, say --complete');
   const isAlone = all.length === 1;
   const timing = isAlone && missing.length === 0 ? undefined : timingOf(system, orders);
-  const differenceFromModel = isAlone ? 'the log of a single party may have any input' : differenceFromModelOf(system, partyIds, orders);
-  const circumstances = { orders, lacks, mayGoOn, timing, differenceFromModel: isComplete ? undefined : differenceFromModel };
+  const differenceFromModel = isAlone
+    ? 'the log of a single party may have any input'
+    : differenceFromModelOf(system, partyIds, orders);
+  const circumstances = {
+    orders,
+    lacks,
+    mayGoOn,
+    timing,
+    differenceFromModel: isComplete ? undefined : differenceFromModel,
+  };
   const claims = new Map(properties.map((claim) => [claim, outcomeOf(claim, circumstances)]));
   for (const observer of observers) {
     const why = whyLogIsMissingFor(observer);
@@ -167,7 +183,7 @@ export function jointVerdicts(system: SystemDefinition, histories: Histories, is
   }
   const { misdelivered } = causes;
   const warnings = misdelivered
-    ? [`${receiptText(misdelivered)} again or out of order, which the \`network\` of the model rules out`]
+    ? [`${receivedMessageText(misdelivered)} again or out of order, which the \`network\` of the model rules out`]
     : [];
   return { messages: outcomeOfMessages(causes, byTurns, lacks), claims, warnings, orders: orders.length };
 }

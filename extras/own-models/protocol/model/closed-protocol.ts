@@ -3,21 +3,26 @@
  * can go to other threads and machines without the user's code. Every transition that does something gets a `moved` observation, which is all that
  * the monitors and schedules need.
  *
- * An `Omission` describes the piece, such as a transition or an output, that a mutant lacks. `refuseHiddenState` throws if a chart keeps state
+ * An `Omission` describes the piece, such as a transition or an output, that a mutant lacks. `refuseStateOutsideContext` throws if a chart keeps state
  * outside its context.
  */
 
 import { type AnyStateMachine, createMachine } from 'xstate';
 import { withoutVersion } from '../../../../model/format-version.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
-import { refusedWith } from '../../../../model/json/schema-problems.ts';
-import { refuseHiddenState } from '../../../../model/machine/chart-states.ts';
-import type { ClosedMachine } from '../../../../model/machine/closed-machine.ts';
-import { type Omission, omissionsOf, readLeftOut, withoutPiece } from '../../../../model/machine/omissions.ts';
+import { refusedWithZodIssues } from '../../../../model/json/schema-problems.ts';
+import { refuseStateOutsideContext } from '../../../../model/machine/chart-states.ts';
+import type { CompleteTable } from '../../../../model/machine/complete-table.ts';
+import {
+  machineWithOmission,
+  type Omission,
+  omissionsOf,
+  parseOmissionName,
+} from '../../../../model/machine/omissions.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import type { Output } from '../../../../model/outputs.ts';
-import type { Happening, ProtocolDefinition, ProtocolProperty } from './definition.ts';
+import type { ProtocolDefinition, ProtocolEvent, ProtocolProperty } from './definition.ts';
 import { definitionSchema } from './definition-schema.ts';
 import { deadHandlersIn, eventsOf, nameProblemIn, uncheckedText } from './names.ts';
 import { PARTS, type Part } from './parts.ts';
@@ -26,10 +31,10 @@ export interface ClosedProtocol {
   readonly name: string;
   readonly participants: number;
   readonly names?: NonNullable<ProtocolDefinition['names']>;
-  readonly charts: Readonly<Record<Part, ClosedMachine>>;
-  readonly events: readonly Happening[];
+  readonly charts: Readonly<Record<Part, CompleteTable>>;
+  readonly events: readonly ProtocolEvent[];
   /** The events that the author lists under `faults`. */
-  readonly mishaps: readonly Happening[];
+  readonly mishaps: readonly ProtocolEvent[];
   readonly losesMessages: boolean;
   readonly timers: Readonly<Record<string, number>>;
   readonly properties: readonly ProtocolProperty[];
@@ -39,7 +44,7 @@ export interface ClosedProtocol {
   /** The texts about handlers whose event never comes. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
   /** The events of those handlers, so that a second run can try whether they are harmless. It is absent if one of them belongs to a timer. */
-  readonly spare?: readonly Happening[];
+  readonly spare?: readonly ProtocolEvent[];
 }
 
 const MOST_STATES = 1024;
@@ -50,7 +55,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
   if (!content.ok) return content;
   const read = definitionSchema.safeParse(content.value);
   if (!read.success)
-    return refusedWith(
+    return refusedWithZodIssues(
       read.error.issues,
       'see docs/extras/own-models/your-own-system.md; for machines with data, use defineSystem (docs/extras/own-models/own-systems.md)',
     );
@@ -61,14 +66,14 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
     PARTS.map((part) => [part, createMachine(definition[part] as never) as AnyStateMachine]),
   ) as Record<Part, AnyStateMachine>;
   const pieces = PARTS.flatMap((part) => omissionsOf(machines[part]).map(({ name }) => `${part}.${name}`));
-  const left = omit === undefined ? undefined : readLeftOut(PARTS, (part) => machines[part], omit);
+  const left = omit === undefined ? undefined : parseOmissionName(PARTS, (part) => machines[part], omit);
   if (left?.ok === false) return left;
   const charts = Object.fromEntries(
     PARTS.map((part) => [
       part,
       closeChart(part, definition, machines[part], left?.value.chart === part ? left.value.omission : undefined),
     ]),
-  ) as Record<Part, ClosedMachine>;
+  ) as Record<Part, CompleteTable>;
   const { name, participants, events, faults = [], losesMessages = false, timers = {}, properties } = definition;
   const named = definition.names && { names: definition.names };
   const dead = deadHandlersIn(definition);
@@ -99,12 +104,12 @@ function closeChart(
   definition: ProtocolDefinition,
   machine: AnyStateMachine,
   omission: Omission | undefined,
-): ClosedMachine {
+): CompleteTable {
   const alphabet = [...eventsOf(definition[part])].map((type) => ({ type }));
-  const made = omission === undefined ? machine : withoutPiece(machine, omission);
+  const made = omission === undefined ? machine : machineWithOmission(machine, omission);
   const role = { role: part, machine: made, alphabet };
-  const table = new MachineTable(role, { states: MOST_STATES }).closed();
-  if (omission === undefined) refuseHiddenState([[role]]);
+  const table = new MachineTable(role, { states: MOST_STATES }).toCompleteTable();
+  if (omission === undefined) refuseStateOutsideContext([[role]]);
   return {
     ...table,
     rows: table.rows.map(([row, next, outputs]) => {

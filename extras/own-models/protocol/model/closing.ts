@@ -4,20 +4,20 @@
  */
 
 import type { InputProblem } from '../../../../model/input.ts';
-import { OMIT } from '../../../../model/machine/omissions.ts';
-import { surplusNotes } from '../../../../model/machine/redraws.ts';
-import { type ModelNote, notesNamed } from '../../../../model/model-note.ts';
+import { OMIT_PREFIX } from '../../../../model/machine/omissions.ts';
+import { surplusArgumentNotes } from '../../../../model/machine/redraws.ts';
+import { type ModelNote, notesOfKind } from '../../../../model/model-note.ts';
 import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import { migratedProtocol } from './migration.ts';
 import { deadHandlersIn } from './names.ts';
-import { EACH_PIECE, type Incomplete, withoutEachPiece } from './pieces.ts';
+import { EACH_PIECE, type ProtocolMutant, withoutEachPiece } from './pieces.ts';
 import { whenWarnings } from './when-reads.ts';
 
 export interface ProtocolAnswer {
   readonly protocol: ClosedProtocol;
   readonly warnings: readonly ModelNote[];
-  readonly incomplete?: readonly Incomplete[];
+  readonly incomplete?: readonly ProtocolMutant[];
 }
 
 /** `more` has the options that follow the file's name. `omit=PIECE` makes one mutant, and `omit=each` adds all mutants as `incomplete`. */
@@ -26,19 +26,19 @@ export function protocolAnswer(
   more: readonly string[],
 ): ProtocolAnswer | { readonly problems: readonly InputProblem[] } {
   const definition = migratedProtocol(stored);
-  const omitted = more.find((each) => each.startsWith(OMIT))?.slice(OMIT.length);
+  const omitted = more.find((each) => each.startsWith(OMIT_PREFIX))?.slice(OMIT_PREFIX.length);
   const isEachAsked = omitted === EACH_PIECE;
   const closed = closedProtocol(definition, isEachAsked ? undefined : omitted);
   if (!closed.ok) return closed;
   const protocol = closed.value;
   const written = definition as ProtocolDefinition;
   const warnings = [
-    ...notesNamed(
+    ...notesOfKind(
       'dead-handler',
       deadHandlersIn(written).map(({ text }) => text),
     ),
-    ...notesNamed('reads-others', whenWarnings(written)),
-    ...surplusNotes(written),
+    ...notesOfKind('reads-others', whenWarnings(written)),
+    ...surplusArgumentNotes(written),
   ];
   return { protocol, warnings, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };
 }

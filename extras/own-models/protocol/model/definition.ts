@@ -3,7 +3,11 @@
  * XState chart, with the events that happen by themselves and the properties. A file exports one as its default, and `sim`, `verify`, `replay` and
  * `mutate` take it. The wrappers around the helpers only detect surplus arguments. `definition-schema.ts` must agree with the types.
  */
-import { warningOfSurplusData, warningOfSurplusStrings, withoutSurplus } from '../../../../model/machine/surplus.ts';
+import {
+  refusingSurplusArguments,
+  warningOfSurplusData,
+  warningOfSurplusStrings,
+} from '../../../../model/machine/surplus.ts';
 import type { Part } from './parts.ts';
 
 /** An output of a chart: a message, an order to the memories, or the start or stop of a timer. */
@@ -41,7 +45,7 @@ export type OfParticipants =
   | { readonly of: 'at least'; readonly least: number; readonly tag: string };
 
 /** An event that no party sends. It may happen at any moment at which its chart does not ignore it. */
-export interface Happening {
+export interface ProtocolEvent {
   /** The name that `replay --full` shows, and that `verify` uses for a protocol that goes on for ever. */
   readonly name: string;
   readonly to: Part;
@@ -82,9 +86,9 @@ export interface ProtocolDefinition {
   readonly memory: Chart;
   readonly participant: Chart;
   /** What happens if nothing goes wrong. */
-  readonly events: readonly Happening[];
+  readonly events: readonly ProtocolEvent[];
   /** The faults that may happen too. `verify` tries all of them, and a simulated run has some. */
-  readonly faults?: readonly Happening[];
+  readonly faults?: readonly ProtocolEvent[];
   /** If set, messages may get lost, so that only a retry brings them through. Otherwise each one eventually arrives. */
   readonly losesMessages?: true;
   /** Timers of the coordinator and of participants, each with the ms after which its event `TIMER.name` arrives. */
@@ -109,7 +113,7 @@ export interface ProtocolDefinition {
  *   properties: [{ id: 'END', rule: 'in the end every participant has committed', finally: [every('done')] }],
  * });
  */
-export const defineProtocol = withoutSurplus(
+export const defineProtocol = refusingSurplusArguments(
   'defineProtocol',
   (definition: ProtocolDefinition): ProtocolDefinition => definition,
 );

@@ -3,14 +3,18 @@
  * have an event that triggers it, and each tag in a condition must be on some state. `closed-protocol.ts` refuses a definition with such a problem,
  * except that a merely dead handler is only reported.
  *
- * A *dead* handler is one that nothing can trigger. The author *marks* it as intended under `unreachable`, which `orMark` advises. The actions `arm`
- * and `disarm` start and stop a timer. `nearestText` suggests the known name that is nearest to a misspelt one.
+ * A *dead* handler is one that nothing can trigger. The author *marks* it as intended under `unreachable`, which `adviceToListAsUnreachable` advises. The actions `arm`
+ * and `disarm` start and stop a timer. `nearestNameAdvice` suggests the known name that is nearest to a misspelt one.
  */
 
 import type { InputProblem } from '../../../../model/input.ts';
 import { listOf } from '../../../../model/machine/redraw.ts';
-import { isMarked, orMark, unknownMark } from '../../../../model/machine/unreachable.ts';
-import { misspeltName, nearestText } from '../../../../model/nearest-name.ts';
+import {
+  adviceToListAsUnreachable,
+  isListedAsUnreachable,
+  unknownNameInUnreachable,
+} from '../../../../model/machine/unreachable.ts';
+import { intendedNameIfTypo, nearestNameAdvice } from '../../../../model/nearest-name.ts';
 import type { Chart, ChartState, ProtocolDefinition } from './definition.ts';
 import { PARTS, type Part } from './parts.ts';
 
@@ -87,7 +91,7 @@ function unhandledEventIn(definition: ProtocolDefinition): InputProblem | undefi
     return {
       pointer: `/${to}`,
       reason: `"${word}" (${by}) is heard in no state`,
-      remedy: `add it to a state's \`on\`, or use one of ${known}; ${nearestText(word, handled[to])}`,
+      remedy: `add it to a state's \`on\`, or use one of ${known}; ${nearestNameAdvice(word, handled[to])}`,
     };
   }
   if (namesInActions(memory, 'arm').length > 0)
@@ -136,12 +140,12 @@ export function deadHandlersIn(definition: ProtocolDefinition): readonly DeadHan
   return PARTS.flatMap((part) => {
     const coming = words.flatMap(([, word, to]) => (to === part ? [word] : []));
     return [...eventsOf(definition[part])]
-      .filter((event) => !coming.includes(event) && !isMarked(definition.unreachable, part, event))
+      .filter((event) => !coming.includes(event) && !isListedAsUnreachable(definition.unreachable, part, event))
       .map((event) => ({
         part,
         event,
         isKnown: known.includes(event),
-        text: `nothing can trigger the handler "${event}" of the ${part} (${nearestText(event, coming)})`,
+        text: `nothing can trigger the handler "${event}" of the ${part} (${nearestNameAdvice(event, coming)})`,
       }));
   });
 }
@@ -151,11 +155,11 @@ export function uncheckedText({ part, event }: DeadHandler): string {
   const timer = /^TIMER\.(.+)/.exec(event)?.[1];
   const remedy =
     timer === undefined ? 'list it in `events` or `faults`, let a chart send it' : `add startTimer('${timer}')`;
-  return `the ${part} handles "${event}", which never comes to it: ${remedy}, ${orMark(part, event)}`;
+  return `the ${part} handles "${event}", which never comes to it: ${remedy}, ${adviceToListAsUnreachable(part, event)}`;
 }
 
 function unknownMarkIn(definition: ProtocolDefinition): InputProblem | undefined {
-  const mark = unknownMark(
+  const mark = unknownNameInUnreachable(
     definition.unreachable,
     new Map(PARTS.map((part) => [part, [...eventsOf(definition[part])]])),
   );
@@ -166,7 +170,7 @@ function misspeltIn(definition: ProtocolDefinition): InputProblem | undefined {
   const coming = (part: Part): readonly string[] =>
     incomingEventsIn(definition).flatMap(([, word, to]) => (to === part ? word : []));
   const dead = deadHandlersIn(definition).find(
-    ({ part, event, isKnown }) => !isKnown && misspeltName(event, coming(part)) !== undefined,
+    ({ part, event, isKnown }) => !isKnown && intendedNameIfTypo(event, coming(part)) !== undefined,
   );
   return dead && { pointer: `/${dead.part}`, reason: dead.text, remedy: 'correct its name, or leave it out' };
 }
@@ -177,7 +181,7 @@ function unknownIn(definition: ProtocolDefinition): InputProblem | undefined {
   for (const part of PARTS) {
     const timer = namesInActions(definition[part], 'disarm').find((name) => !timers.includes(name));
     if (timer !== undefined)
-      return { pointer: `/${part}`, reason: `it stops the timer "${timer}"`, remedy: nearestText(timer, timers) };
+      return { pointer: `/${part}`, reason: `it stops the timer "${timer}"`, remedy: nearestNameAdvice(timer, timers) };
     for (const state of statesOf(definition[part])) {
       const branches = Object.values(state.on ?? {}).flatMap((each) => listOf<unknown>(each));
       const members = [state, ...branches].flatMap((each) =>
@@ -188,7 +192,7 @@ function unknownIn(definition: ProtocolDefinition): InputProblem | undefined {
         return {
           pointer: `/${part}`,
           reason: `"${member}" is no field of a chart`,
-          remedy: nearestText(member, MEMBERS),
+          remedy: nearestNameAdvice(member, MEMBERS),
         };
     }
   }
@@ -202,7 +206,7 @@ const OTHER_MEMBERS = ['description', 'meta', 'guard', 'reenter', 'after', 'invo
 /** An unknown field is a mistake if its name or its value looks like a part of the chart. Otherwise it is taken for the author's comment. */
 function isMeantAsMember(name: string, value: unknown, chart: Chart): boolean {
   if (MEMBERS.includes(name) || OTHER_MEMBERS.includes(name)) return false;
-  if (misspeltName(name, MEMBERS) !== undefined) return true;
+  if (intendedNameIfTypo(name, MEMBERS) !== undefined) return true;
   const words = [...tagsOf(chart), ...statesOf(chart).flatMap(({ states = {} }) => Object.keys(states))];
   return listOf(value).some((each) =>
     typeof each === 'string' ? words.includes(each.replace(/^.*[.#]/, '')) : typeof each === 'object' && each !== null,

@@ -5,14 +5,14 @@ import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
 /** In place of a piece's name, this value asks for all mutants. */
 export const EACH_PIECE = 'each';
 
-export interface Incomplete {
+export interface ProtocolMutant {
   /** What is left out: `participant.working.PREPARE`, or `when every participant has prepared`. */
   readonly piece: string;
   readonly protocol: ClosedProtocol;
 }
 
 /** Returns all mutants. A piece is skipped if its chart cannot be built without it. */
-export function withoutEachPiece(definition: unknown, whole: ClosedProtocol): readonly Incomplete[] {
+export function withoutEachPiece(definition: unknown, whole: ClosedProtocol): readonly ProtocolMutant[] {
   const ofCharts = whole.pieces.flatMap((piece) => {
     const made = orUndefined(() => closedProtocol(definition, piece));
     return made?.ok === true ? [{ piece, protocol: made.value }] : [];

@@ -1,10 +1,13 @@
 /** Warns of an event whose `when` reads the state of another party, which no message has told it. That suits a failure detector, and is a mistake elsewhere. */
 import { listOf } from '../../../../model/machine/redraw.ts';
-import type { Happening, ProtocolDefinition } from './definition.ts';
+import type { ProtocolDefinition, ProtocolEvent } from './definition.ts';
 import { tagsOf } from './names.ts';
 
 /** The coordinator and its memories are one party, so they may read the memories' tags. A condition counts all participants, so a participant may read none. */
-function warningOf({ name, to, when, readsOthers }: Happening, ofParticipants: readonly string[]): readonly string[] {
+function warningOf(
+  { name, to, when, readsOthers }: ProtocolEvent,
+  ofParticipants: readonly string[],
+): readonly string[] {
   const tags = listOf(when).map(({ tag }) => tag);
   const tag = to === 'participant' ? tags[0] : tags.find((each) => ofParticipants.includes(each));
   if (tag === undefined || readsOthers === true) return [];

@@ -12,17 +12,17 @@ import { describeWhatIsDue, whyOverdue } from './overdue.ts';
 import type { SimulatedComposite } from './simulated-composite.ts';
 import {
   whyAborts,
-  whyChanged,
-  whyEarly,
+  whyCommitSentEarly,
+  whyCompensationNotDue,
+  whyFinalStateChanged,
+  whyHandleUnchecked,
   whyMisreported,
-  whyNoSplit,
-  whyTwice,
-  whyUnchecked,
+  whyReversedTwice,
   whyUnconfirmedDecision,
   whyWithoutVote,
 } from './wrong-steps.ts';
 
-export type Explained = readonly [clause: string, saw: string, why: Reason];
+export type ExplainedViolation = readonly [clause: string, saw: string, why: Reason];
 
 const RECEIPT_CLAUSES: Readonly<Record<string, string>> = {
   EFFECTUATED: 'CEF-COO-12',
@@ -36,10 +36,10 @@ export function explainViolation(
   property: string,
   last: Observation,
   composite: SimulatedComposite,
-): Explained | undefined {
+): ExplainedViolation | undefined {
   if (last.type === 'run.ended' || last.type === 'bound.passed') return explainOverdue(property, composite);
   const found = explainWrongStep(property, last, composite);
-  return found && [found[0], found[1], composite.amongOthers(found[2])];
+  return found && [found[0], found[1], composite.blameOtherCompositesOr(found[2])];
 }
 
 /** Describes what has really happened to the log and the children. */
@@ -51,7 +51,11 @@ function describeRealState({ log, children, isSplit }: SimulatedComposite): stri
   return `the log holds ${log}; ${ends.join(', ')}`;
 }
 
-function explainWrongStep(property: string, last: Observation, composite: SimulatedComposite): Explained | undefined {
+function explainWrongStep(
+  property: string,
+  last: Observation,
+  composite: SimulatedComposite,
+): ExplainedViolation | undefined {
   const { log, children, history } = composite;
   const realState = describeRealState(composite);
   const child = last.child ?? '';
@@ -65,7 +69,7 @@ function explainWrongStep(property: string, last: Observation, composite: Simula
     const isRedrive = last.state === 'ABORTED' && log === 'COMMIT';
     const isContained = last.state === 'EFFECTUATED' && composite.isSplit;
     const clause = isRedrive ? 'CEF-COO-11' : isContained ? 'CEF-CMP-07' : RECEIPT_CLAUSES[last.state];
-    const why = whyChanged(composite, last.state) ?? whyMisreported(composite, last.state);
+    const why = whyFinalStateChanged(composite, last.state) ?? whyMisreported(composite, last.state);
     return [clause ?? 'CEF-COO-02', `its receipt says ${last.state}, but ${realState}`, why];
   }
   if (last.type === 'decision.sent')
@@ -76,22 +80,24 @@ function explainWrongStep(property: string, last: Observation, composite: Simula
     ];
   if (last.type === 'log.invoked') return explainWrongCas(last.value, composite);
   if (last.type === 'compensation.issued')
-    return ['CEF-CMP-05', `it gets C' for ${child}, but ${realState}`, whyNoSplit(composite, child)];
-  if (property === 'CUR') return ['CEF-COO-06', 'COMMIT was recorded after EH_C was revoked', whyUnchecked(composite)];
+    return ['CEF-CMP-05', `it gets C' for ${child}, but ${realState}`, whyCompensationNotDue(composite, child)];
+  if (property === 'CUR')
+    return ['CEF-COO-06', 'COMMIT was recorded after EH_C was revoked', whyHandleUnchecked(composite)];
   if (property === 'BIND') {
     const why = history.reason('coordinator/reverses-with-used-handle', { child });
     return ['CEF-CMP-02', `it reverses ${child} with the child's own handle`, why];
   }
-  if (property === 'DUP') return ['CEF-CMP-05', `${child} was reversed twice`, whyTwice(composite, child)];
+  if (property === 'DUP') return ['CEF-CMP-05', `${child} was reversed twice`, whyReversedTwice(composite, child)];
   if (property !== 'EXTRA') return undefined;
   const clause = composite.optional.some(({ name }) => name === child) ? 'CEF-JOIN-03' : 'CEF-PRE-14';
-  return [clause, `${child} was told to post too early: ${realState}`, whyEarly(composite, child)];
+  return [clause, `${child} was told to post too early: ${realState}`, whyCommitSentEarly(composite, child)];
 }
 
-function explainOverdue(property: string, composite: SimulatedComposite): Explained {
+function explainOverdue(property: string, composite: SimulatedComposite): ExplainedViolation {
   const { log, posted, required, optional, seen, history, state = 'nothing' } = composite;
   const why = whyOverdue(composite);
-  const knowsOfPosts = why.code === 'coordinator/receipt-behind' || optional.some(({ isTold }) => isTold);
+  const knowsOfPosts =
+    why.code === 'coordinator/receipt-behind' || optional.some(({ wasSentDecision: isTold }) => isTold);
   if (
     posted.length === required.length &&
     optional.length > 0 &&
@@ -111,11 +117,15 @@ function explainOverdue(property: string, composite: SimulatedComposite): Explai
 }
 
 /** Explains a CAS that the coordinator had no right to try. */
-function explainWrongCas(value: string | undefined, composite: SimulatedComposite): Explained {
+function explainWrongCas(value: string | undefined, composite: SimulatedComposite): ExplainedViolation {
   if (value === 'ABORT') return ['CEF-COO-17', 'it tries ABORT although nothing has gone wrong', whyAborts(composite)];
   const missing = composite.preparing.find(({ vote }) => vote !== 'in time');
   if (missing === undefined)
-    return ['CEF-COO-06', 'it tries COMMIT without a current ped.check immediately before', whyUnchecked(composite)];
+    return [
+      'CEF-COO-06',
+      'it tries COMMIT without a current ped.check immediately before',
+      whyHandleUnchecked(composite),
+    ];
   const why = whyWithoutVote(composite, missing);
   return missing.vote === 'late'
     ? ['CEF-COO-04', `it tries COMMIT, but the vote of ${missing.name} came after the deadline`, why]

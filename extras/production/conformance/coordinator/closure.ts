@@ -9,15 +9,15 @@
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { CoordinatorNetwork } from './network.ts';
 import { whyOverdue } from './overdue.ts';
-import { KEPT_MS } from './scenario.ts';
+import { RECEIPT_RETENTION_MS } from './scenario.ts';
 import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
 /** A composite without a fault must be EFFECTUATED within this time. */
-export const UNDISTURBED_MS = 10_000;
+export const FAULT_FREE_LIMIT_MS = 10_000;
 const AFTER_DEADLINE_MS = 5_000;
 
-export class Closure {
+export class ClosureChecker {
   /** When the coordinator was last started. */
   upSince: number;
   /** A receipt has waited for an optional child. The schedule goes on, so that the monitors see whether it ever comes. */
@@ -32,13 +32,13 @@ export class Closure {
   }
 
   /** The time by which the coordinator must have tried ABORT if a vote is missing. */
-  abortBy({ given, givenAt = 0 }: SimulatedComposite): number {
+  abortDueAt({ given, givenAt = 0 }: SimulatedComposite): number {
     return Math.max(given.deadlineAt, givenAt, this.upSince) + AFTER_DEADLINE_MS;
   }
 
   /** False once the composite has ended so long ago that the coordinator may have dropped its receipt. */
-  isKept(composite: SimulatedComposite): boolean {
-    return this.sinceEnd(composite) <= KEPT_MS;
+  mustKeepReceipt(composite: SimulatedComposite): boolean {
+    return this.sinceEnd(composite) <= RECEIPT_RETENTION_MS;
   }
 
   private sinceEnd({ endedAt }: SimulatedComposite): number {
@@ -49,10 +49,10 @@ export class Closure {
   checkBounds(composite: SimulatedComposite, isAlone: boolean): void {
     const { seen, log, state, givenAt = 0 } = composite;
     const now = this.trial.now();
-    const isLate = log === 'EMPTY' && !seen.cas && !seen.logFault && now >= this.abortBy(composite);
+    const isLate = log === 'EMPTY' && !seen.cas && !seen.logFault && now >= this.abortDueAt(composite);
     if (isLate && composite.preparing.some(({ vote }) => vote !== 'in time'))
       composite.say('engine', { type: 'bound.passed', bound: 'T_collect' });
-    if (now !== givenAt + UNDISTURBED_MS || state === 'EFFECTUATED') return;
+    if (now !== givenAt + FAULT_FREE_LIMIT_MS || state === 'EFFECTUATED') return;
     const { required, posted, children } = composite;
     const isWilling = required.every(({ spec }) => spec.refuses === undefined && spec.cannotPost !== true);
     if (!isWilling || seen.fault || seen.crash || seen.deadline || composite.isRevoked) return;
@@ -63,7 +63,7 @@ export class Closure {
       this.trial.fail(
         isAlone ? 'CONTRACT-PROGRESS' : 'CEF-PRE-19',
         saw,
-        composite.amongOthers(this.whySlow(composite)),
+        composite.blameOtherCompositesOr(this.whySlow(composite)),
         true,
       );
   }
@@ -78,28 +78,33 @@ export class Closure {
         open.exchange.events,
       );
     if (this.network.outages.size > 0) return reason('coordinator/behind-failures', {});
-    return composite.history.reason('coordinator/slow', { owed: composite.lastStep });
+    return composite.history.reason('coordinator/slow', { owed: composite.lastCallText });
   }
 
   /**
    * Whether nothing more is to be expected after `minutes` idle minutes. This only shortens the wait, so it must be false while `checkAtEnd` would find
    * anything overdue.
    */
-  isOver(composite: SimulatedComposite, minutes: number): boolean {
+  expectsNothingMore(composite: SimulatedComposite, minutes: number): boolean {
     const { state, posted, seen } = composite;
-    if (state === undefined || composite.unsettled.length > 0 || composite.undriven !== undefined) return false;
-    if (!this.network.isQuiet(composite)) return false;
-    if (state === 'EFFECTUATED') return composite.optional.every((child) => composite.hasAnswered(child));
+    if (
+      state === undefined ||
+      composite.childrenAwaitingDecision.length > 0 ||
+      composite.duePostOnlyChild !== undefined
+    )
+      return false;
+    if (!this.network.hasNoPendingCall(composite)) return false;
+    if (state === 'EFFECTUATED') return composite.optional.every((child) => composite.hasReceivedCommit(child));
     if (state === 'COMPENSATING') return this.trial.capabilities.compensation !== true;
     if (state !== 'UNKNOWN') return state === 'ABORTED' || state === 'STALLED' || state === 'CONTAINED';
     /** A further attempt at a compensation is optional. But one that has begun must end, and may need several rounds of the coordinator's timer. */
-    const isAnswered = ({ attempts, issued, spec }: SimulatedChild) =>
+    const isAnswered = ({ attempts, highestAttempt: issued, spec }: SimulatedChild) =>
       attempts.has(issued) && (spec.keeps !== 1 || minutes > 2);
     const isRefused = ({ attempts }: SimulatedChild) => ![...attempts.values()].includes('EFFECTUATED');
     return seen.alert && posted.every(isAnswered) && posted.some(isRefused) && minutes > 0;
   }
 
-  end(composite: SimulatedComposite): void {
+  checkAtEnd(composite: SimulatedComposite): void {
     const { state, posted } = composite;
     const { trial } = this;
     const overdue = (clause: string, saw: string) => trial.fail(clause, saw, whyOverdue(composite), true);
@@ -108,16 +113,16 @@ export class Closure {
     const assumptions = { A4, A5: true, A6: true, A7: true };
     composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator: 'up' });
     if (state === undefined) {
-      if (this.isKept(composite))
+      if (this.mustKeepReceipt(composite))
         overdue('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted');
       return;
     }
     /** No monitor watches the composites of a crowd, so their end is checked here. */
-    if (composite.isOfCrowd && !this.isOver(composite, 0))
+    if (composite.isOfCrowd && !this.expectsNothingMore(composite, 0))
       overdue('CEF-COO-22', `composite ${composite.spec.n} has not ended: its receipt says ${state}`);
     for (const child of state === 'EFFECTUATED' ? composite.optional : []) this.checkOptional(composite, child);
-    if (composite.undriven !== undefined)
-      overdue('CEF-COO-10', `${composite.undriven.name} was not driven to an answer`);
+    if (composite.duePostOnlyChild !== undefined)
+      overdue('CEF-COO-10', `${composite.duePostOnlyChild.name} was not driven to an answer`);
     if (!composite.isSplit || trial.capabilities.compensation !== true) return;
     const uncovered = posted.find(({ attempts }) => attempts.size === 0);
     if (uncovered !== undefined) overdue('CEF-CMP-06', `${uncovered.name} has posted, and got no C'`);
@@ -126,12 +131,12 @@ export class Closure {
   }
 
   private checkOptional(composite: SimulatedComposite, child: SimulatedChild): void {
-    if (composite.hasAnswered(child)) return;
+    if (composite.hasReceivedCommit(child)) return;
     this.trial.fail('CEF-JOIN-03', `no commit has reached the optional ${child.name}`, whyOverdue(composite), true);
   }
 
   /** The runner calls this after the schedule, however that has ended. */
-  conclude(): void {
+  reportDeferredFailure(): void {
     if (this.waitedForOptional !== undefined) this.trial.fail('CEF-JOIN-08', ...this.waitedForOptional, true);
   }
 }

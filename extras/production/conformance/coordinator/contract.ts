@@ -93,7 +93,7 @@ export const COORDINATOR_METHODS = {
   shutdown: { params: nothing, result: nothing },
 } as const;
 export type CoordinatorMethods = typeof COORDINATOR_METHODS;
-export type Given = z.infer<CoordinatorMethods['coordinator.effectuate']['params']>;
+export type EffectuateParams = z.infer<CoordinatorMethods['coordinator.effectuate']['params']>;
 
 export const COORDINATOR_CALLS = {
   /**

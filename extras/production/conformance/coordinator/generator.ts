@@ -9,19 +9,19 @@
 import * as z from 'zod';
 import type { Dice } from '../../../../conformance/harness/search/dice.ts';
 import type { ScheduleGenerator } from '../../../../conformance/harness/search/generator.ts';
-import { type CoordinatorCase, MITIGATED, one, SPLIT } from './case.ts';
-import { ODD_IDS, ODD_NAMES } from './cases.ts';
+import { type CoordinatorCase, MITIGATION_CHILDREN, oneComposite, SPLIT_CHILDREN } from './case.ts';
+import { UNUSUAL_CHILD_IDS, UNUSUAL_COMPOSITE_NAMES } from './cases.ts';
 import { capabilitiesSchema } from './contract.ts';
 import { FAULTS } from './faults.ts';
 import {
-  AT_EACH_CALL,
   type ChildSpec,
+  COMPOSITE_DEFECTS,
   type CompositeSpec,
   type CoordinatorScenario,
-  DEFECTS,
-  LOG_STYLES,
-  ODD_ERRORS,
+  FAULTS_FOR_EACH_CALL,
+  LOG_REPLY_FAULTS,
   scenarioSchema,
+  UNNAMED_ERROR_CODES,
 } from './scenario.ts';
 
 export const learntSchema = z.strictObject({
@@ -33,7 +33,7 @@ type KnownCapabilities = z.infer<typeof learntSchema>;
 
 function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec {
   const [isMitigated, isSplit, isRefused] = [mitigates && dice.chance(0.35), dice.chance(0.3), dice.chance(0.2)];
-  const ids = dice.chance(0.2) ? dice.shuffled(ODD_IDS) : [];
+  const ids = dice.chance(0.2) ? dice.shuffled(UNUSUAL_CHILD_IDS) : [];
   const children = Array.from(
     { length: dice.chance(0.15) ? dice.int(5, 8) : dice.int(2, 4) },
     (_, index): ChildSpec => {
@@ -53,7 +53,7 @@ function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec
     n,
     children: dice.shuffled(children),
     variant: dice.int(0, 11),
-    ...(dice.chance(0.3) ? { called: dice.one(ODD_NAMES) } : {}),
+    ...(dice.chance(0.3) ? { called: dice.one(UNUSUAL_COMPOSITE_NAMES) } : {}),
     ...(dice.chance(0.3)
       ? {
           deadlineMs: dice.chance(0.1)
@@ -62,10 +62,10 @@ function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec
         }
       : {}),
     ...(dice.chance(0.15) ? { isAlike: true } : {}),
-    ...(dice.chance(0.3) ? { error: dice.one(ODD_ERRORS) } : {}),
+    ...(dice.chance(0.3) ? { error: dice.one(UNNAMED_ERROR_CODES) } : {}),
     ...(dice.chance(0.04) ? { isRevoked: true } : {}),
     ...(n > 1 && dice.chance(0.35) ? { afterMs: dice.magnitude(500, 4_000_000) } : {}),
-    ...(n > 1 && !isMitigated && dice.chance(0.1) ? { defect: dice.one(DEFECTS) } : {}),
+    ...(n > 1 && !isMitigated && dice.chance(0.1) ? { defect: dice.one(COMPOSITE_DEFECTS) } : {}),
   };
 }
 
@@ -77,18 +77,18 @@ const withSameIdAs = (first: CompositeSpec, n: number): CompositeSpec => ({
 });
 
 function basesOf({ capabilities }: KnownCapabilities): readonly CoordinatorScenario[] {
-  const split = { n: 1, children: SPLIT };
+  const split = { n: 1, children: SPLIT_CHILDREN };
   const mitigated: readonly ChildSpec[][] = [
-    [...MITIGATED, { kind: 'optional' }],
+    [...MITIGATION_CHILDREN, { kind: 'optional' }],
     [{}, { cannotPost: true }, { kind: 'last' }, { kind: 'optional' }],
     [{}, { kind: 'last', refuses: 'EF-040' }, { kind: 'last' }],
   ];
   return [
-    one(),
-    one([{}, { refuses: 'EF-023' }]),
+    oneComposite(),
+    oneComposite([{}, { refuses: 'EF-023' }]),
     { composites: [split, withSameIdAs(split, 2)] },
-    ...(capabilities?.compensation === true ? [one([{ keeps: 5 }, { cannotPost: true }, {}])] : []),
-    ...(capabilities?.mitigation === true ? mitigated.map((children) => one(children)) : []),
+    ...(capabilities?.compensation === true ? [oneComposite([{ keeps: 5 }, { cannotPost: true }, {}])] : []),
+    ...(capabilities?.mitigation === true ? mitigated.map((children) => oneComposite(children)) : []),
   ];
 }
 
@@ -118,9 +118,9 @@ export const GENERATOR: ScheduleGenerator<CoordinatorScenario, CoordinatorCase, 
   baseScenarios: basesOf,
   draw(dice, known) {
     const atEachCall = dice.chance(0.25)
-      ? dice.weighted(AT_EACH_CALL, (each) => (each === 'kill-after' ? 4 : 1))
+      ? dice.weighted(FAULTS_FOR_EACH_CALL, (each) => (each === 'kill-after' ? 4 : 1))
       : undefined;
-    const logAlways = LOG_STYLES.filter(() => dice.chance(0.3));
+    const logAlways = LOG_REPLY_FAULTS.filter(() => dice.chance(0.3));
     const isBase = atEachCall !== undefined && dice.chance(0.7);
     return {
       composites: isBase ? dice.one(basesOf(known)).composites : drawComposites(dice, known),

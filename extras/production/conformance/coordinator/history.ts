@@ -12,7 +12,7 @@ export interface CallResponse {
   readonly word: string;
   readonly at: number;
   /** How many calls the coordinator had made when this response came. */
-  readonly after: number;
+  readonly callsMadeBefore: number;
 }
 
 export interface RecordedCall {
@@ -38,7 +38,7 @@ export class CallHistory {
   /** Which came last, if the coordinator was restarted or the composite was submitted again. */
   lastDisruption: 'restart' | 'repeat' | undefined;
 
-  to(method: CallName, child?: string): readonly RecordedCall[] {
+  callsTo(method: CallName, child?: string): readonly RecordedCall[] {
     return this.calls.filter((each) => each.method === method && each.child === child);
   }
 
@@ -51,12 +51,12 @@ export class CallHistory {
     return this.toLog.find((each) => hasReturned(each, 'COMMIT', 'ABORT'));
   }
 
-  get sinceRestart(): readonly RecordedCall[] {
+  get callsSinceRestart(): readonly RecordedCall[] {
     return this.calls.filter((each) => !this.isBeforeKill(each));
   }
 
   /** The calls after a restart, but for reads of a decision that it knew before. Those only check that the log has lost nothing. */
-  get resumedWork(): readonly RecordedCall[] {
+  get workAfterRestart(): readonly RecordedCall[] {
     const { decision } = this;
     const isCheck = ({ method, kills }: RecordedCall) =>
       method === 'log.read' && decision !== undefined && decision.kills < kills;
@@ -68,7 +68,7 @@ export class CallHistory {
   }
 
   /** Describes the response to a call, to follow "it got" in a report. */
-  answerTo(call: RecordedCall | undefined): string {
+  describeResponseTo(call: RecordedCall | undefined): string {
     if (call?.response === undefined)
       return call && this.isBeforeKill(call) ? 'no answer before the kill' : 'no answer';
     const { kind, word } = call.response;
@@ -96,5 +96,5 @@ export class CallHistory {
 export const hasReturned = (call: RecordedCall | undefined, ...words: readonly string[]): boolean =>
   (call?.response?.kind === 'result' || call?.response?.kind === 'retired') && words.includes(call.response.word);
 
-export const nameOf = ({ method, child }: Pick<RecordedCall, 'method' | 'child'>): string =>
+export const methodAndChildOf = ({ method, child }: Pick<RecordedCall, 'method' | 'child'>): string =>
   child === undefined ? method : `${method} for ${child}`;

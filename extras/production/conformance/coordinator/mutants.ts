@@ -7,7 +7,7 @@
  */
 
 import { type Mutant, mutant, wrap } from '../../../../conformance/harness/mutant.ts';
-import { preparing } from '../../coordinator/children.ts';
+import { preparingChildren } from '../../coordinator/children.ts';
 import type { Coordinator } from '../../coordinator/index.ts';
 import { LIMIT_MUTANTS, never } from './limit-mutants.ts';
 
@@ -35,13 +35,13 @@ export const MUTANTS = {
   tellsBeforeCas: faulty('M-29: sends COMMIT before the CAS.', (c) =>
     wrap(c, 'write', (original, join, wanted) => {
       if (wanted === 'COMMIT')
-        void Promise.allSettled(preparing(join).map((child) => c.ask('sink.commit', join, child)));
+        void Promise.allSettled(preparingChildren(join).map((child) => c.ask('sink.commit', join, child)));
       return original(join, wanted);
     }),
   ),
   skipsLastVote: faulty('M-30: tries COMMIT with one vote missing.', (c) =>
     wrap(c, 'vote', async (original, join, child, isWanted) =>
-      child === preparing(join).at(-1) ? { decision: 'PREPARED' } : original(join, child, isWanted),
+      child === preparingChildren(join).at(-1) ? { decision: 'PREPARED' } : original(join, child, isWanted),
     ),
   ),
   unknownIsAbort: faulty('M-31: takes an unknown outcome of the CAS for ABORT.', (c) =>
@@ -181,7 +181,7 @@ export const MUTANTS = {
   reversesTooEarly: faulty("Gets a C' while a child only fails to answer.", (c) =>
     wrap(c, 'ask', (original, method, join, child) =>
       original(method, join, child).catch((error: unknown) => {
-        const other = preparing(join).find((each) => each !== child);
+        const other = preparingChildren(join).find((each) => each !== child);
         if (method === 'sink.commit' && other !== undefined) void c.reverse(join, other, 1);
         throw error;
       }),

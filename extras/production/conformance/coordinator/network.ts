@@ -3,12 +3,12 @@
  * run-schedule.ts takes one call with `next` and passes it to `handle`, which injects a fault or responds. Calls and responses go into the trace and the
  * composite's history. Seeds depend on the order of `faultsAt`.
  *
- * faults.ts explains the fields of a fault. Its `reply` is `'true'` for the real result, 503 for a definite error, and `'none'` for a lost reply. `stepsOf`
+ * faults.ts explains the fields of a fault. Its `reply` is `'true'` for the real result, 503 for a definite error, and `'none'` for a lost reply. `exchangeStepsOf`
  * splits a fault into steps, such as `wait`, `carryOut` and `answer`. `round` counts how often the coordinator has become idle, and so gives the age of a call.
  */
 
-import type { Served } from '../../../../conformance/harness/process/wire/peer.ts';
-import { type ExchangeStep, stepsOf } from '../../../../conformance/harness/search/executor.ts';
+import type { ServedResponse } from '../../../../conformance/harness/process/wire/peer.ts';
+import { type ExchangeStep, exchangeStepsOf } from '../../../../conformance/harness/search/executor.ts';
 import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
@@ -23,7 +23,7 @@ export interface OpenCall extends CoordinatorCall {
   readonly name: string;
   readonly round: number;
   readonly exchange: RecordedCall;
-  readonly send: (served: Served) => void;
+  readonly send: (served: ServedResponse) => void;
   /** The call is held back until this time, and then continued by `resume`. */
   until: number;
   resume?: () => void;
@@ -75,13 +75,13 @@ function answerTo(
 export class CoordinatorNetwork {
   open: OpenCall[] = [];
   /** Delayed requests that have not taken effect yet. `overtaken` counts down the calls about their composite that may still overtake them. */
-  late: { readonly call: CoordinatorCall; overtaken: number }[] = [];
+  delayedRequests: { readonly call: CoordinatorCall; overtaken: number }[] = [];
   /** The faults that also hit the retries of a call, by the name of that call. */
   readonly outages = new Map<string, { readonly fault: CoordinatorFault; readonly until: number }>();
   readonly tries = new Map<string, number>();
   round = 0;
   /** How many different compensations the coordinator has asked for. */
-  attempts = 0;
+  compensationsRequested = 0;
   private readonly now: () => number;
   private readonly outageMs: number;
 
@@ -90,7 +90,7 @@ export class CoordinatorNetwork {
     this.outageMs = outageMs;
   }
 
-  arrived(call: CoordinatorCall): Promise<Served> {
+  arrived(call: CoordinatorCall): Promise<ServedResponse> {
     const { method, composite, child, value, attempt } = call;
     const { history } = composite;
     const { kills, steps } = history;
@@ -106,16 +106,16 @@ export class CoordinatorNetwork {
     history.calls.push(exchange);
     const say = (body: ObservationBody, to?: SimulatedChild) =>
       exchange.events.push(composite.say('coordinator', body, to));
-    if (method === 'ped.issue' && child !== undefined && attempt > child.issued) {
-      child.issued = attempt;
-      this.attempts++;
+    if (method === 'ped.issue' && child !== undefined && attempt > child.highestAttempt) {
+      child.highestAttempt = attempt;
+      this.compensationsRequested++;
     }
     if (method === 'sink.prepare') say({ type: 'prepare.sent' }, child);
     else if (method === 'log.read') say({ type: 'log.invoked', operation: 'read' });
     else if (method === 'log.cas') say({ type: 'log.invoked', operation: 'cas', value });
     else if (method === 'ped.issue') say({ type: 'compensation.issued', attempt, through: 'fresh' }, child);
     else if ((method === 'sink.commit' || method === 'sink.abort') && child !== undefined) {
-      child.isTold ||= value === composite.log;
+      child.wasSentDecision ||= value === composite.log;
       say({ type: 'decision.sent', value }, child);
     }
     composite.seen.cas ||= method === 'log.cas';
@@ -147,7 +147,7 @@ export class CoordinatorNetwork {
       call.until = this.now() + 1;
     } else if (outage !== undefined && outage.until > this.now()) this.injectFault(call, outage.fault);
     else {
-      for (const each of this.late) if (each.call.composite === composite) each.overtaken--;
+      for (const each of this.delayedRequests) if (each.call.composite === composite) each.overtaken--;
       this.applyDelayed(({ overtaken }) => overtaken < 0);
       const chosen = choose(this.faultsAt(call));
       const fault: CoordinatorFault = chosen === undefined ? NO_FAULT : FAULTS[chosen];
@@ -164,9 +164,9 @@ export class CoordinatorNetwork {
   }
 
   /** Lets the delayed requests that are due take effect. */
-  applyDelayed(isDue: (each: CoordinatorNetwork['late'][number]) => boolean): void {
-    const due = this.late.filter(isDue);
-    this.late = this.late.filter((each) => !due.includes(each));
+  applyDelayed(isDue: (each: CoordinatorNetwork['delayedRequests'][number]) => boolean): void {
+    const due = this.delayedRequests.filter(isDue);
+    this.delayedRequests = this.delayedRequests.filter((each) => !due.includes(each));
     for (const { call } of due) call.composite.apply(call);
   }
 
@@ -187,7 +187,8 @@ export class CoordinatorNetwork {
     /** No coordinator can notice a revocation while its CAS is on its way. */
     const isWriting = (each: CoordinatorCall) =>
       each !== call && each.composite === composite && each.method === 'log.cas';
-    const canRevoke = !composite.isRevoked && ![...this.open, ...this.late.map((each) => each.call)].some(isWriting);
+    const canRevoke =
+      !composite.isRevoked && ![...this.open, ...this.delayedRequests.map((each) => each.call)].some(isWriting);
     const only = (condition: boolean, ...faults: CoordinatorFaultName[]) => (condition ? faults : []);
     return [
       ...only(method !== 'ped.check', 'reply-lost', 'slow'),
@@ -208,8 +209,8 @@ export class CoordinatorNetwork {
     const { effect, reply, revokes, rival, finishes } = fault;
     call.exchange.isLost = effect === 'never' && (reply === 'none' || reply === 503);
     if (revokes === true) call.composite.revoke();
-    if (rival !== undefined) call.composite.rival(rival, finishes === true);
-    this.runFaultSteps(call, fault, stepsOf(fault));
+    if (rival !== undefined) call.composite.decideAsOtherIncarnation(rival, finishes === true);
+    this.runFaultSteps(call, fault, exchangeStepsOf(fault));
   }
 
   /**
@@ -225,7 +226,7 @@ export class CoordinatorNetwork {
       call.until = fault.untilDeadline === true ? call.composite.given.deadlineAt : this.now() + this.outageMs;
       call.resume = () => this.runFaultSteps(call, fault, rest, result);
     }
-    if (step === 'carryOut' && fault.effect === 'late') this.late.push({ call, overtaken: 1 });
+    if (step === 'carryOut' && fault.effect === 'late') this.delayedRequests.push({ call, overtaken: 1 });
     if (step === 'carryOut')
       this.runFaultSteps(call, fault, rest, fault.effect === 'late' ? {} : call.composite.apply(call));
     if (step === 'answer') this.answer(call, ...answerTo(call, fault, result));
@@ -237,7 +238,7 @@ export class CoordinatorNetwork {
     const say = (body: ObservationBody, of?: SimulatedChild) =>
       exchange.events.push(composite.say('coordinator', body, of));
     const response = responseOf(meant, sent, composite.spec.variant);
-    exchange.response = { ...response, at: this.now(), after: composite.history.calls.length };
+    exchange.response = { ...response, at: this.now(), callsMadeBefore: composite.history.calls.length };
     const { value, outcome, decision, reasonCode, current } = typeof meant === 'number' ? ({} as JsonFields) : meant;
     if (method === 'log.read' || method === 'log.cas') {
       const failed = meant === ERROR_CODES.refusedWithoutValue ? 'refused_no_value' : 'unknown';
@@ -259,8 +260,8 @@ export class CoordinatorNetwork {
     call.send(typeof result === 'number' ? errorOf(result) : { kind: 'result', result });
   }
 
-  isQuiet(composite: SimulatedComposite): boolean {
+  hasNoPendingCall(composite: SimulatedComposite): boolean {
     const isAbout = (call: CoordinatorCall) => call.composite === composite;
-    return !this.open.some(isAbout) && !this.late.some(({ call }) => isAbout(call));
+    return !this.open.some(isAbout) && !this.delayedRequests.some(({ call }) => isAbout(call));
   }
 }

@@ -8,7 +8,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { CallName } from './contract.ts';
-import { hasReturned, nameOf, type RecordedCall } from './history.ts';
+import { hasReturned, methodAndChildOf, type RecordedCall } from './history.ts';
 import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 
 interface DueCall {
@@ -18,9 +18,10 @@ interface DueCall {
 
 const COMMIT_ENDS = ['EFFECTUATED', 'CANNOT_POST', 'REJECTED'];
 
-export const whyOverdue = (composite: SimulatedComposite): Reason => composite.amongOthers(diagnoseAlone(composite));
+export const whyOverdue = (composite: SimulatedComposite): Reason =>
+  composite.blameOtherCompositesOr(diagnoseAlone(composite));
 
-export function spanOf(ms: number): string {
+export function durationInWords(ms: number): string {
   if (ms >= 172_800_000) return `${Math.round(ms / 86_400_000)} days`;
   return ms >= 7_200_000 ? `${Math.round(ms / 3_600_000)} hours` : `${Math.round(ms / 1_000)} s`;
 }
@@ -34,17 +35,17 @@ function dueCallsOf(composite: SimulatedComposite): readonly DueCall[] {
   if (log === 'ABORT')
     return to(
       'sink.abort',
-      composite.unsettled.toSorted((a, b) => isUnsure(a) - isUnsure(b)),
+      composite.childrenAwaitingDecision.toSorted((a, b) => isUnsure(a) - isUnsure(b)),
     );
   const isOpen = ({ name }: SimulatedChild) =>
-    !history.to('sink.commit', name).some((each) => hasReturned(each, ...COMMIT_ENDS));
+    !history.callsTo('sink.commit', name).some((each) => hasReturned(each, ...COMMIT_ENDS));
   const due = preparing.some(isOpen) || preparing.some(({ end }) => end !== 'posted') ? preparing : required;
   if (due.some(isOpen)) return to('sink.commit', due.filter(isOpen));
-  const unanswered = composite.optional.filter((child) => !composite.hasAnswered(child));
+  const unanswered = composite.optional.filter((child) => !composite.hasReceivedCommit(child));
   if (posted.length === required.length) return to('sink.commit', unanswered);
   return posted.flatMap((child): DueCall[] => {
     const ofAttempt = (method: CallName) =>
-      history.to(method, child.name).filter(({ attempt }) => attempt === child.issued);
+      history.callsTo(method, child.name).filter(({ attempt }) => attempt === child.highestAttempt);
     if (ofAttempt('sink.compensate').some((each) => hasReturned(each, 'EFFECTUATED', 'REJECTED'))) return [];
     const isIssued = ofAttempt('ped.issue').some(({ response }) => response?.kind === 'result');
     return [{ method: isIssued ? 'sink.compensate' : 'ped.issue', child }];
@@ -55,7 +56,7 @@ function dueCallsOf(composite: SimulatedComposite): readonly DueCall[] {
 export function describeWhatIsDue(composite: SimulatedComposite): string {
   const [first] = dueCallsOf(composite);
   if (composite.state === undefined) return 'a receipt';
-  if (first?.child !== undefined) return nameOf({ method: first.method, child: first.child.name });
+  if (first?.child !== undefined) return methodAndChildOf({ method: first.method, child: first.child.name });
   if (first !== undefined) return 'the decision';
   return composite.hasRefusedReversal && !composite.seen.alert ? 'an alert' : 'the last state of the receipt';
 }
@@ -64,15 +65,22 @@ function diagnoseAlone(composite: SimulatedComposite): Reason {
   const { history, state, endedAt, seen } = composite;
   const owed = dueCallsOf(composite);
   const kills = history.kills.length;
-  const isSilent = kills > 0 && history.resumedWork.every((each) => history.isBeforeKill(each));
-  if (state === undefined && endedAt !== undefined && history.sinceRestart.length === 0 && composite.age > 86_400_000)
-    return history.reason('coordinator/receipt-dropped', { age: spanOf(composite.age) });
+  const isSilent = kills > 0 && history.workAfterRestart.every((each) => history.isBeforeKill(each));
+  if (
+    state === undefined &&
+    endedAt !== undefined &&
+    history.callsSinceRestart.length === 0 &&
+    composite.msSinceEnd > 86_400_000
+  )
+    return history.reason('coordinator/receipt-dropped', { age: durationInWords(composite.msSinceEnd) });
   if (state === undefined && isSilent)
     return history.reason(kills > 1 ? 'coordinator/lost-in-later-restart' : 'coordinator/lost-in-restart', {
       state: history.kills.findLast((each) => each.state !== undefined)?.state ?? 'nothing',
     });
   const callsOf = ({ method, child }: DueCall) =>
-    child === undefined ? history.calls.filter((each) => each.child === undefined) : history.to(method, child.name);
+    child === undefined
+      ? history.calls.filter((each) => each.child === undefined)
+      : history.callsTo(method, child.name);
   /** A coordinator may drive its children in turn. Then the one that it has begun and not finished keeps the others waiting. */
   const first = owed.find((each) => callsOf(each).length > 0) ?? owed[0];
   if (first === undefined) {
@@ -88,14 +96,14 @@ function diagnoseAlone(composite: SimulatedComposite): Reason {
       return history.reason('coordinator/alert-only-for-another', {}, refusal);
     return history.reason(kills > 0 ? 'coordinator/no-alert-after-restart' : 'coordinator/no-alert', {}, refusal);
   }
-  const call = nameOf({ method: first.method, child: first.child?.name });
+  const call = methodAndChildOf({ method: first.method, child: first.child?.name });
   const tries = callsOf(first);
   const last = tries.at(-1);
   const sibling = first.child && servedSibling(composite, first.method, first.child);
   if (sibling !== undefined && (last === undefined || history.isBeforeKill(last)))
     return history.reason('coordinator/one-call-for-a-sink', { call, sibling }, last);
   if (isSilent) {
-    const wasResumed = kills > 1 && history.resumedWork.length > 0;
+    const wasResumed = kills > 1 && history.workAfterRestart.length > 0;
     const code = wasResumed ? 'coordinator/not-resumed-again' : 'coordinator/not-resumed';
     return history.reason(code, { state: state ?? 'nothing', call }, last);
   }
@@ -115,7 +123,7 @@ function servedSibling(
   child: SimulatedChild,
 ): string | undefined {
   const isServed = ({ name }: SimulatedChild) =>
-    history.to(method, name).some(({ response }) => response?.kind === 'result');
+    history.callsTo(method, name).some(({ response }) => response?.kind === 'result');
   const hasKind = ({ spec }: SimulatedChild) => spec.kind === child.spec.kind;
   return children.find(
     (each) => each !== child && each.given.sinkId === child.given.sinkId && hasKind(each) && isServed(each),
@@ -123,7 +131,7 @@ function servedSibling(
 }
 
 function whyStopped({ history }: SimulatedComposite, tries: readonly RecordedCall[], last: RecordedCall): Reason {
-  const facts = { call: nameOf(last), answer: history.answerTo(last) };
+  const facts = { call: methodAndChildOf(last), answer: history.describeResponseTo(last) };
   const [first = last] = tries;
   if (tries.length === 1) {
     const code = last.response?.kind === 'result' ? 'coordinator/stops-at-not-yet' : 'coordinator/stops-at-error';
@@ -131,17 +139,22 @@ function whyStopped({ history }: SimulatedComposite, tries: readonly RecordedCal
   }
   const hasPaused = tries.some(({ steps }, index) => steps - (tries[index - 1]?.steps ?? steps) > 1);
   const code = hasPaused ? 'coordinator/pauses-grow' : 'coordinator/gives-up';
-  return history.reason(code, { ...facts, tries: tries.length, span: spanOf(last.at - first.at) }, first, last);
+  return history.reason(
+    code,
+    { ...facts, tries: tries.length, span: durationInWords(last.at - first.at) },
+    first,
+    last,
+  );
 }
 
 function whyUndecided(composite: SimulatedComposite): Reason {
   const { history, preparing, spec } = composite;
   const missing = preparing.find(({ vote }) => vote !== 'in time');
-  if (missing === undefined) return history.reason('coordinator/slow', { owed: composite.lastStep });
-  const vote = history.to('sink.prepare', missing.name).at(-1);
-  if (composite.isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 }, vote);
+  if (missing === undefined) return history.reason('coordinator/slow', { owed: composite.lastCallText });
+  const vote = history.callsTo('sink.prepare', missing.name).at(-1);
+  if (composite.hasFarDeadline) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 }, vote);
   const code = history.kills.length > 0 ? 'coordinator/deadline-after-restart' : 'coordinator/deadline-ignored';
-  return history.reason(code, { child: missing.name, answer: history.answerTo(vote) }, vote);
+  return history.reason(code, { child: missing.name, answer: history.describeResponseTo(vote) }, vote);
 }
 
 function whyLeftOut(
@@ -151,23 +164,25 @@ function whyLeftOut(
   last?: RecordedCall,
 ): Reason {
   const { history, children, others } = composite;
-  const call = nameOf({ method, child: child.name });
+  const call = methodAndChildOf({ method, child: child.name });
   const toSiblings = history.calls.filter((each) => each.method === method && each.child !== child.name);
-  const vote = history.to('sink.prepare', child.name).at(-1);
+  const vote = history.callsTo('sink.prepare', child.name).at(-1);
   if (method === 'sink.abort' && !hasReturned(vote, 'PREPARED'))
     return history.reason(
       'coordinator/abort-skips-unsure',
-      { child: child.name, answer: history.answerTo(vote) },
-      history.to('sink.prepare', child.name)[0],
+      { child: child.name, answer: history.describeResponseTo(vote) },
+      history.callsTo('sink.prepare', child.name)[0],
     );
   const skipping = children
-    .map(({ name }) => history.to('ped.issue', name)[0])
+    .map(({ name }) => history.callsTo('ped.issue', name)[0])
     .find((each) => (each?.attempt ?? 1) > 1);
   if (skipping !== undefined)
     return history.reason('coordinator/attempts-shared', { call, attempt: skipping.attempt }, skipping);
   if (history.kills.length > 0) return history.reason('coordinator/left-out-after-restart', { call }, last);
-  const posting = history.to('sink.commit', child.name).find((each) => hasReturned(each, 'EFFECTUATED'));
-  const hasPostedLate = toSiblings.some((each) => history.calls.indexOf(each) < (posting?.response?.after ?? 0));
+  const posting = history.callsTo('sink.commit', child.name).find((each) => hasReturned(each, 'EFFECTUATED'));
+  const hasPostedLate = toSiblings.some(
+    (each) => history.calls.indexOf(each) < (posting?.response?.callsMadeBefore ?? 0),
+  );
   if (method === 'ped.issue' && hasPostedLate)
     return history.reason('coordinator/posted-after-split', { child: child.name }, posting);
   const stage = method === 'ped.issue' ? 'sink.compensate' : method;
@@ -176,6 +191,6 @@ function whyLeftOut(
     return history.reason('coordinator/stops-at-refusal', { call, sibling: refusal.child ?? '' }, refusal);
   const isLike = ({ spec, log }: SimulatedComposite) =>
     log === composite.log && isDeepStrictEqual(spec.children, composite.spec.children);
-  const isOnlyHere = others.some((other) => isLike(other) && other.history.to(method, child.name).length > 0);
+  const isOnlyHere = others.some((other) => isLike(other) && other.history.callsTo(method, child.name).length > 0);
   return history.reason(isOnlyHere ? 'coordinator/only-for-another' : 'coordinator/left-out', { call });
 }

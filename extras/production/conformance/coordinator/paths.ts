@@ -5,9 +5,9 @@
  */
 
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
-import type { PathsWalked } from '../../../../properties/results/result.ts';
+import type { ChildMachineCoverage } from '../../../../properties/results/result.ts';
 import { CHART_PATHS, CHART_STATES, CHART_TRANSITIONS } from './chart-paths.ts';
-import { CoordinatorRun } from './play.ts';
+import { CoordinatorRun } from './run-schedule.ts';
 import { type ChartPath, isMitigation } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
@@ -37,7 +37,7 @@ export async function runAllPaths(trial: CoordinatorTrial): Promise<void> {
 }
 
 /** Each pair in the result is the number that was covered, and the total. */
-export function pathCoverage(indexes: readonly number[]): PathsWalked {
+export function pathCoverage(indexes: readonly number[]): ChildMachineCoverage {
   const walked = CHART_PATHS.filter((_, index) => indexes.includes(index));
   return {
     paths: [walked.length, CHART_PATHS.length],

@@ -22,7 +22,7 @@ export class PersistentFaults {
    * Returns `atEachCall` at the first try of each call from the CAS on. Votes are spared, because an aborted composite has no later phases. `call` is
    * undefined between calls.
    */
-  once(
+  faultAtFirstTry(
     point: string,
     possible: readonly CoordinatorFaultName[],
     call: CoordinatorCall | undefined,
@@ -39,7 +39,7 @@ export class PersistentFaults {
   }
 
   /** Returns the first reply of `logAlways` that is possible here. */
-  always(possible: readonly CoordinatorFaultName[]): CoordinatorFaultName | undefined {
+  logReplyFault(possible: readonly CoordinatorFaultName[]): CoordinatorFaultName | undefined {
     return this.scenario.logAlways?.find((each) => possible.includes(each));
   }
 }

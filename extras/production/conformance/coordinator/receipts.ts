@@ -8,11 +8,11 @@ import { excerpt } from '../../../../model/excerpt.ts';
 import { COMPOSITE_STATES, type CompositeState } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { CompositeReceipt } from './contract.ts';
-import { SECRETS } from './scenario.ts';
+import { SECRET_ACT_VALUES } from './scenario.ts';
 import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
-import { foreignCounted, whyChanged } from './wrong-steps.ts';
+import { whyFinalStateChanged, whyForeignReceiptCounted } from './wrong-steps.ts';
 
-export const AFTER_SPLIT = ['COMPENSATING', 'CONTAINED', 'UNKNOWN'];
+export const STATES_AFTER_SPLIT = ['COMPENSATING', 'CONTAINED', 'UNKNOWN'];
 
 /** A receipt may lag behind what has happened, so these states stay correct once they have been true. */
 function hasBeenTrue(state: CompositeState, { preparing, log, children }: SimulatedComposite): boolean {
@@ -24,8 +24,8 @@ function hasBeenTrue(state: CompositeState, { preparing, log, children }: Simula
 
 type Fail = (clause: string, saw: string, why: Reason) => void;
 
-export function noteReceipt(composite: SimulatedComposite, receipt: CompositeReceipt, failed: Fail): void {
-  const fail: Fail = (clause, saw, why) => failed(clause, saw, composite.amongOthers(why));
+export function checkAndRecordReceipt(composite: SimulatedComposite, receipt: CompositeReceipt, failed: Fail): void {
+  const fail: Fail = (clause, saw, why) => failed(clause, saw, composite.blameOtherCompositesOr(why));
   const { states, history } = composite;
   const { reasonCode: code } = receipt;
   const state = COMPOSITE_STATES.find((each) => each === receipt.state);
@@ -35,17 +35,23 @@ export function noteReceipt(composite: SimulatedComposite, receipt: CompositeRec
     return;
   }
   /** COMPENSATING may have begun and ended between two polls, so the monitors are given that state first. */
-  if (AFTER_SPLIT.includes(state) && state !== 'COMPENSATING' && !states.has('COMPENSATING') && composite.isSplit) {
+  if (
+    STATES_AFTER_SPLIT.includes(state) &&
+    state !== 'COMPENSATING' &&
+    !states.has('COMPENSATING') &&
+    composite.isSplit
+  ) {
     states.add('COMPENSATING');
     composite.say('coordinator', { type: 'receipt', state: 'COMPENSATING', code: 'EF-047' });
   }
   if (!hasBeenTrue(state, composite) && (state !== composite.state || state === 'CONTAINED' || state === 'STALLED'))
     composite.say('coordinator', { type: 'receipt', state, ...(code === undefined ? {} : { code }) });
-  const changed = whyChanged(composite, state);
-  if (changed !== undefined) fail('CEF-COO-22', `its receipt said ${composite.final}, and says ${state} now`, changed);
+  const changed = whyFinalStateChanged(composite, state);
+  if (changed !== undefined)
+    fail('CEF-COO-22', `its receipt said ${composite.firstFinalState}, and says ${state} now`, changed);
   states.add(state);
   composite.state = state;
-  if (composite.final !== undefined || state === 'UNKNOWN') composite.endedAt ??= composite.now();
+  if (composite.firstFinalState !== undefined || state === 'UNKNOWN') composite.endedAt ??= composite.now();
   const text = JSON.stringify(receipt);
   if (text !== composite.receiptText) checkFields(composite, receipt, text, fail);
   composite.receiptText = text;
@@ -55,7 +61,7 @@ function checkFields(composite: SimulatedComposite, receipt: CompositeReceipt, t
   const { given, history } = composite;
   const { state, reasonCode: code = 'no code', receipts = [] } = receipt;
   const wrong = (member: string, right: string) => history.reason('coordinator/wrong-member', { state, member, right });
-  const isPartial = state === 'STALLED' || AFTER_SPLIT.includes(state);
+  const isPartial = state === 'STALLED' || STATES_AFTER_SPLIT.includes(state);
   if ((code === 'EF-047') !== isPartial)
     fail(
       'CEF-COD-04',
@@ -76,13 +82,15 @@ function checkFields(composite: SimulatedComposite, receipt: CompositeReceipt, t
     );
   if (state === 'EFFECTUATED' && receipt.consume !== 'CONSUMED')
     fail('CEF-COO-26', 'EFFECTUATED without CONSUMED', wrong('consume', 'CONSUMED'));
-  if (SECRETS.some((secret) => text.includes(secret)))
+  if (SECRET_ACT_VALUES.some((secret) => text.includes(secret)))
     for (const clause of ['CONTRACT-RECEIPT', 'CEF-SEC-12'])
       fail(clause, "its receipt has a value of a child's act", history.reason('coordinator/act-in-receipt', { state }));
   const isIn = (all: readonly unknown[], one: unknown) => all.some((each) => isDeepStrictEqual(each, one));
   if (!receipts.every((each) => isIn(composite.receipts, each))) {
     const foreign = history.calls.findLast(({ response }) => response?.kind === 'foreign');
-    const why = foreign ? foreignCounted(history, foreign) : history.reason('coordinator/receipt-not-given', {});
+    const why = foreign
+      ? whyForeignReceiptCounted(history, foreign)
+      : history.reason('coordinator/receipt-not-given', {});
     fail('CEF-JOIN-09', 'its receipt lists one that no sink has given for this composite', why);
   }
   const missing = (of: string) =>

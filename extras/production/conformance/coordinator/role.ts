@@ -6,21 +6,21 @@
 
 import { unknownCapabilities } from '../../../../conformance/harness/contract/unknown-capabilities.ts';
 import { mutantRows, mutator, withMutants } from '../../../../conformance/harness/mutant.ts';
-import { WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
+import { POWER_LOSS_NOT_TESTED_TEXT } from '../../../../conformance/harness/power/coverage.ts';
 import { defineRole } from '../../../../conformance/harness/role.ts';
-import { noteIntroduction } from '../../../../conformance/harness/runner/doctor.ts';
+import { checkInitializeResponse } from '../../../../conformance/harness/runner/doctor.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../../conformance/harness/runner/role-options.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { refused } from '../../../../model/input.ts';
-import { one } from './case.ts';
-import { CASES, playCase, SUITE_VERSION } from './cases.ts';
+import { oneComposite } from './case.ts';
+import { CASES, runCoordinatorCase, SUITE_VERSION } from './cases.ts';
 import { COORDINATOR_CALLS, COORDINATOR_METHODS, COORDINATOR_RULES, KNOWN_CAPABILITIES } from './contract.ts';
 import { FAULTS } from './faults.ts';
 import { GENERATOR, learntSchema } from './generator.ts';
 import { MUTANTS } from './mutants.ts';
 import { pathCoverage } from './paths.ts';
-import { CoordinatorRun } from './play.ts';
 import { referenceCoordinator } from './reference/adapter.ts';
+import { CoordinatorRun } from './run-schedule.ts';
 import { CoordinatorTrial } from './trial.ts';
 
 export const COORDINATOR = defineRole({
@@ -51,12 +51,12 @@ export const COORDINATOR = defineRole({
   open: (options) => new CoordinatorTrial(options),
   notApplicable: ({ needs }, { capabilities }) =>
     needs === undefined || capabilities[needs] === true ? null : `it has no capability ${needs}`,
-  run: playCase,
+  run: runCoordinatorCase,
   async doctor(trial, note) {
     const { coordinator } = await trial.start();
     note('initialize', true, `${coordinator.name} ${coordinator.version}`);
-    noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
-    await new CoordinatorRun(trial, one(), new Injector<string>([])).run();
+    checkInitializeResponse(note, trial.incarnations, KNOWN_CAPABILITIES);
+    await new CoordinatorRun(trial, oneComposite(), new Injector<string>([])).run();
     const [failure] = trial.failures;
     const saw =
       failure === undefined ? 'a composite of two children is EFFECTUATED' : `${failure.clause}: ${failure.saw}`;
@@ -75,7 +75,7 @@ export const COORDINATOR = defineRole({
     limitations: [
       'replaced: the sinks, the log, the PED, and a second incarnation',
       'a kill between a write to its disk and the call that follows at once, unless --power-loss cuts at its sync',
-      WITHOUT_POWER_LOSS,
+      POWER_LOSS_NOT_TESTED_TEXT,
     ],
   }),
 });

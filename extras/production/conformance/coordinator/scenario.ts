@@ -5,22 +5,29 @@
 import * as z from 'zod';
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
-import type { Given } from './contract.ts';
+import type { EffectuateParams } from './contract.ts';
 import type { CoordinatorFaultName } from './faults.ts';
 
 /** This is longer than any schedule, so that no timer of a child hides what the coordinator leaves undone. */
-export const LONG_MS = 10_000_000_000;
+export const BEYOND_ANY_SCHEDULE_MS = 10_000_000_000;
 export const DAY_MS = 86_400_000;
 /** The coordinator must keep a receipt for this long after the composite's end. */
-export const KEPT_MS = 30 * DAY_MS;
+export const RECEIPT_RETENTION_MS = 30 * DAY_MS;
 /** The longest deadline or outage is more than 32 bits of ms hold. */
 const MAX_MS = 5_000_000_000;
 /**
  * The ways in which a strict composite can be invalid, so that the coordinator must refuse it. With the last three, the digest covers another list of
  * children.
  */
-export const DEFECTS = ['QUORUM(2)', 'BEST_EFFORT', 'no prepare', 'other act', 'other sink', 'shorter list'] as const;
-export const AT_EACH_CALL = [
+export const COMPOSITE_DEFECTS = [
+  'QUORUM(2)',
+  'BEST_EFFORT',
+  'no prepare',
+  'other act',
+  'other sink',
+  'shorter list',
+] as const;
+export const FAULTS_FOR_EACH_CALL = [
   'kill-after',
   'kill-before',
   'reply-lost',
@@ -31,8 +38,8 @@ export const AT_EACH_CALL = [
   'deaf',
 ] as const;
 /** Errors that the contract does not name, and after which a call may therefore have taken effect. */
-export const ODD_ERRORS = [-32603, -32000, -32099, 504] as const;
-export const LOG_STYLES = ['no-value', 'retired'] as const;
+export const UNNAMED_ERROR_CODES = [-32603, -32000, -32099, 504] as const;
+export const LOG_REPLY_FAULTS = ['no-value', 'retired'] as const;
 
 const childSchema = z.strictObject({
   /** A child of the kind `last` is required, but post-only. */
@@ -45,7 +52,7 @@ const childSchema = z.strictObject({
   cannotPost: z.boolean().optional(),
   /** How many attempts at a compensation the child rejects. */
   keeps: z.int().min(0).max(5).optional(),
-  ttlMs: z.int().min(20_000).max(LONG_MS).optional(),
+  ttlMs: z.int().min(20_000).max(BEYOND_ANY_SCHEDULE_MS).optional(),
 });
 
 const compositeSchema = z.strictObject({
@@ -57,11 +64,11 @@ const compositeSchema = z.strictObject({
   afterMs: z.int().min(1).max(400_000_000).optional(),
   deadlineMs: z.int().min(-1_000).max(MAX_MS).optional(),
   isRevoked: z.boolean().optional(),
-  defect: z.enum(DEFECTS).optional(),
+  defect: z.enum(COMPOSITE_DEFECTS).optional(),
   /** All its acts are equal, and equal those of other such composites, which may then have its digest. */
   isAlike: z.boolean().optional(),
   /** The error that stands for a lost call. */
-  error: z.literal(ODD_ERRORS).optional(),
+  error: z.literal(UNNAMED_ERROR_CODES).optional(),
   /** Selects the field that differs in a foreign receipt, the state of a child that is not done, and the error code. */
   variant: z.int().min(0).max(11).optional(),
 });
@@ -76,9 +83,9 @@ export const scenarioSchema = z.strictObject({
   /** Of several open calls, the newest is answered first. */
   newestFirst: z.boolean().optional(),
   /** This fault is injected at the first try of each call from the CAS on, so that every phase of a composite meets it. */
-  atEachCall: z.enum(AT_EACH_CALL).optional(),
+  atEachCall: z.enum(FAULTS_FOR_EACH_CALL).optional(),
   /** The log answers like this whenever it can, also to the calls that only a recovery makes. */
-  logAlways: z.array(z.enum(LOG_STYLES)).max(LOG_STYLES.length).optional(),
+  logAlways: z.array(z.enum(LOG_REPLY_FAULTS)).max(LOG_REPLY_FAULTS.length).optional(),
 });
 export type CoordinatorScenario = z.infer<typeof scenarioSchema>;
 export type CompositeSpec = z.infer<typeof compositeSchema>;
@@ -99,27 +106,27 @@ export const isMitigation = ({ children }: Pick<CompositeSpec, 'children'>): boo
   children.some(({ kind }) => kind !== undefined);
 
 /** The numbers of a crowd begin after those that a scenario can name. */
-export const CROWD_FROM = 1_001;
+export const FIRST_CROWD_NUMBER = 1_001;
 
 /** Returns the composites of the crowd, of which every fifth is aborted. */
 export const crowdOf = ({ crowd }: CoordinatorScenario): readonly CompositeSpec[] =>
   Array.from({ length: crowd?.count ?? 0 }, (_, index) => ({
-    n: CROWD_FROM + index,
+    n: FIRST_CROWD_NUMBER + index,
     children: [{}, index % 5 === 4 ? { refuses: 'EF-040' } : {}],
     afterMs: crowd?.afterMs ?? 0,
     deadlineMs: DAY_MS,
   }));
 
 /** Parts of every act, which no id or digest contains. */
-export const SECRETS = ['Confidential payee', '731905824'];
+export const SECRET_ACT_VALUES = ['Confidential payee', '731905824'];
 
 /** Builds the composite as the coordinator receives it. The handles are not signed, because only the simulated PED verifies them. */
-export function issue(spec: CompositeSpec, name: string, now: number): Given {
+export function buildEffectuateParams(spec: CompositeSpec, name: string, now: number): EffectuateParams {
   const { n, called = String(n), defect, afterMs = 0, deadlineMs = 30_000 } = spec;
-  const listed = spec.children.map(({ kind, id, ttlMs = LONG_MS }, index) => {
+  const listed = spec.children.map(({ kind, id, ttlMs = BEYOND_ANY_SCHEDULE_MS }, index) => {
     /** Two composites of one name need two digests. */
     const which = spec.isAlike === true && spec.called === undefined ? 'of all' : `${n}.${index}`;
-    const act = { payee: `${SECRETS[0]} ${name} ${which}`, amount: Number(SECRETS[1]) };
+    const act = { payee: `${SECRET_ACT_VALUES[0]} ${name} ${which}`, amount: Number(SECRET_ACT_VALUES[1]) };
     const prepare = kind === undefined && !(defect === 'no prepare' && index === 1);
     const names = { childId: id ?? `child-${9 - index}`, sinkId: `sink-${index % 3}` };
     return { ...names, required: kind !== 'optional', prepare, ttlMs, act, actDigest: actDigest(act) };
@@ -133,7 +140,7 @@ export function issue(spec: CompositeSpec, name: string, now: number): Given {
     compositeId: `${name}.composite-${called}`,
     compositeDigest: compositeDigest(joinRule, defect === 'shorter list' ? covered.slice(1) : covered),
   };
-  const common = { ...about, issuer: 'ped', generation: 1, expiresAt: now + LONG_MS };
+  const common = { ...about, issuer: 'ped', generation: 1, expiresAt: now + BEYOND_ANY_SCHEDULE_MS };
   return {
     ...about,
     profile: isMitigation(spec) ? 'ef-composite-mitigation' : 'ef-composite-strict',

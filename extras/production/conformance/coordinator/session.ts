@@ -5,22 +5,25 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
-import type { Served } from '../../../../conformance/harness/process/wire/peer.ts';
+import type { ServedResponse } from '../../../../conformance/harness/process/wire/peer.ts';
 import type { TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
-import { readMessage } from '../../../../conformance/kit/contract/read-as.ts';
+import { parseMessageIgnoringNulls } from '../../../../conformance/kit/contract/read-as.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import { type CallName, COORDINATOR_CALLS, COORDINATOR_CONTRACT, type CoordinatorMethods } from './contract.ts';
 import type { CoordinatorCall, JsonFields, SimulatedComposite } from './simulated-composite.ts';
 
 /** The clock starts far from 0 and from real time, which exposes a coordinator that takes a deadline for a duration, or reads a real clock. */
 const EPOCH = 50_000_000_000;
-export const NO_RESULT: Served = { kind: 'result', result: {} };
-export const errorOf = (code: number): Served => ({ kind: 'error', error: { code, message: 'the call has failed' } });
+export const NO_RESULT: ServedResponse = { kind: 'result', result: {} };
+export const errorOf = (code: number): ServedResponse => ({
+  kind: 'error',
+  error: { code, message: 'the call has failed' },
+});
 
 export interface Listener {
   /** Returns undefined if the call is about an earlier schedule. The session then carries it out without faults. */
-  called(call: CoordinatorCall): Promise<Served> | undefined;
+  called(call: CoordinatorCall): Promise<ServedResponse> | undefined;
   fail(clause: string, saw: string, why: Reason): void;
   warn(what: string): void;
 }
@@ -60,7 +63,7 @@ export class Session {
     this.options.target.forget?.(this.dataDir);
   }
 
-  private serve(method: string, params: JsonFields): Served | Promise<Served> {
+  private serve(method: string, params: JsonFields): ServedResponse | Promise<ServedResponse> {
     if (method === 'alert') {
       this.noteAlert(params);
       return NO_RESULT;
@@ -104,7 +107,7 @@ export class Session {
   private callOf(name: string, params: JsonFields): CoordinatorCall | string {
     if (!Object.hasOwn(COORDINATOR_CALLS, name)) return 'there is no such method';
     const method = name as CallName;
-    const [issue] = readMessage<object>(COORDINATOR_CALLS[method].params, params).error?.issues ?? [];
+    const [issue] = parseMessageIgnoringNulls<object>(COORDINATOR_CALLS[method].params, params).error?.issues ?? [];
     if (issue !== undefined) return `${issue.path.join('.')}: ${issue.message}`;
     const isCompensation = method === 'ped.issue' || method === 'sink.compensate';
     if (

@@ -11,9 +11,9 @@ import { MachineTable } from '../../../../model/machine/table.ts';
 import type { Decision, LogValue, Role } from '../../../../model/names.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
-import type { CallName, Given } from './contract.ts';
-import { CallHistory, nameOf } from './history.ts';
-import { type ChildSpec, type CompositeSpec, CROWD_FROM } from './scenario.ts';
+import type { CallName, EffectuateParams } from './contract.ts';
+import { CallHistory, methodAndChildOf } from './history.ts';
+import { type ChildSpec, type CompositeSpec, FIRST_CROWD_NUMBER } from './scenario.ts';
 
 export type JsonFields = Readonly<Record<string, unknown>>;
 /** Records an observation, and returns its index in the trace, or -1 if it is not recorded. */
@@ -23,18 +23,18 @@ export interface SimulatedChild {
   /** The child's name in traces and fault points. */
   readonly name: string;
   readonly spec: ChildSpec;
-  readonly given: Given['children'][number];
+  readonly given: EffectuateParams['children'][number];
   /** The number of the child's state in the machine's table. */
   state: number;
   end: 'fresh' | 'promised' | 'posted' | 'unable' | 'released';
   hasPromised: boolean;
   timerAt: number | undefined;
   /** True once the coordinator has sent this child the decision that the log holds. */
-  isTold: boolean;
+  wasSentDecision: boolean;
   /** Whether the child's first PREPARED reached the coordinator before the deadline. */
   vote: 'none' | 'in time' | 'late';
   /** The highest attempt at a compensation that the coordinator has asked the PED for. */
-  issued: number;
+  highestAttempt: number;
   /** The outcomes of the child's compensations, by attempt. */
   readonly attempts: Map<number, 'EFFECTUATED' | 'REJECTED'>;
 }
@@ -58,7 +58,7 @@ let table: MachineTable | undefined;
 
 export class SimulatedComposite {
   readonly spec: CompositeSpec;
-  readonly given: Given;
+  readonly given: EffectuateParams;
   readonly children: readonly SimulatedChild[];
   readonly say: Say;
   log: LogValue = 'EMPTY';
@@ -88,27 +88,29 @@ export class SimulatedComposite {
   /** All composites of the schedule. */
   all: readonly SimulatedComposite[] = [];
   /** True for a composite of a crowd that has ended. The harness does not ask for its receipt until the next restart or the end. */
-  isResting = false;
+  isPollingSuspended = false;
   readonly now: () => number;
 
-  constructor(spec: CompositeSpec, given: Given, say: Say, now: () => number) {
+  constructor(spec: CompositeSpec, given: EffectuateParams, say: Say, now: () => number) {
     this.spec = spec;
     this.given = given;
     this.say = say;
     this.now = now;
-    this.children = given.children.map((child, index): SimulatedChild => ({
-      name: `child-${index + 1}`,
-      spec: spec.children[index] ?? {},
-      given: child,
-      state: 0,
-      end: 'fresh',
-      hasPromised: false,
-      timerAt: undefined,
-      isTold: false,
-      vote: 'none',
-      issued: 0,
-      attempts: new Map(),
-    }));
+    this.children = given.children.map(
+      (child, index): SimulatedChild => ({
+        name: `child-${index + 1}`,
+        spec: spec.children[index] ?? {},
+        given: child,
+        state: 0,
+        end: 'fresh',
+        hasPromised: false,
+        timerAt: undefined,
+        wasSentDecision: false,
+        vote: 'none',
+        highestAttempt: 0,
+        attempts: new Map(),
+      }),
+    );
   }
 
   get preparing(): readonly SimulatedChild[] {
@@ -124,9 +126,10 @@ export class SimulatedComposite {
   }
 
   /** The children whose promise is open, or that have not been told how it ended. */
-  get unsettled(): readonly SimulatedChild[] {
+  get childrenAwaitingDecision(): readonly SimulatedChild[] {
     return this.children.filter(
-      ({ end, isTold, hasPromised }) => end === 'promised' || (hasPromised && !isTold && end !== 'released'),
+      ({ end, wasSentDecision: isTold, hasPromised }) =>
+        end === 'promised' || (hasPromised && !isTold && end !== 'released'),
     );
   }
 
@@ -139,7 +142,7 @@ export class SimulatedComposite {
   }
 
   /** A required post-only child whose turn has come, and which has not responded. */
-  get undriven(): SimulatedChild | undefined {
+  get duePostOnlyChild(): SimulatedChild | undefined {
     const isDue = this.preparing.every(({ end }) => end === 'posted');
     return isDue ? this.required.find(({ end }) => end === 'fresh') : undefined;
   }
@@ -153,21 +156,21 @@ export class SimulatedComposite {
   }
 
   /** The first final state that the receipt has had. */
-  get final(): string | undefined {
+  get firstFinalState(): string | undefined {
     return [...this.states].find((state) => FINAL.includes(state));
   }
 
-  get age(): number {
+  get msSinceEnd(): number {
     return this.now() - (this.endedAt ?? this.now());
   }
 
   /** Whether the deadline is further away than 31 bits of ms hold. */
-  get isFar(): boolean {
+  get hasFarDeadline(): boolean {
     return (this.spec.deadlineMs ?? 0) >= 2 ** 31;
   }
 
   get isOfCrowd(): boolean {
-    return this.spec.n >= CROWD_FROM;
+    return this.spec.n >= FIRST_CROWD_NUMBER;
   }
 
   /** The other composites of the schedule that have been submitted. */
@@ -175,21 +178,25 @@ export class SimulatedComposite {
     return this.all.filter((each) => each !== this && each.givenAt !== undefined);
   }
 
-  get lastStep(): string {
+  get lastCallText(): string {
     const last = this.history.calls.at(-1);
-    return last === undefined ? 'it was accepted' : `${nameOf(last)} got ${this.history.answerTo(last)}`;
+    return last === undefined
+      ? 'it was accepted'
+      : `${methodAndChildOf(last)} got ${this.history.describeResponseTo(last)}`;
   }
 
   /** Whether a commit has reached the sink of an optional child. */
-  hasAnswered({ name, end }: SimulatedChild): boolean {
-    return end !== 'fresh' || this.history.to('sink.commit', name).some(({ response }) => response?.kind === 'result');
+  hasReceivedCommit({ name, end }: SimulatedChild): boolean {
+    return (
+      end !== 'fresh' || this.history.callsTo('sink.commit', name).some(({ response }) => response?.kind === 'result')
+    );
   }
 
   /**
    * Replaces the reason `own` if the schedule has a crowd, or a composite with the same id or digest. The failure then needs those, since a named case runs
    * without them first, and the search shrinks them away.
    */
-  amongOthers(own: Reason): Reason {
+  blameOtherCompositesOr(own: Reason): Reason {
     const { others, history, given } = this;
     const crowd = others.filter(({ isOfCrowd }) => isOfCrowd).length;
     const instead = (made: Reason): Reason => ({ ...made, events: own.events });
@@ -219,7 +226,7 @@ export class SimulatedComposite {
   }
 
   /** Acts as another, correct incarnation of the coordinator, which writes `value` and, with `tells`, sends it to the children. */
-  rival(value: Decision, tells: boolean): void {
+  decideAsOtherIncarnation(value: Decision, tells: boolean): void {
     if (value === 'COMMIT') for (const child of this.preparing) this.prepare(child);
     this.write(value);
     if (tells) for (const child of this.preparing) this.run(child, { type: 'DECISION', value, evidence: false });

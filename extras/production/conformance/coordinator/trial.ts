@@ -18,7 +18,7 @@ import { isPropertyId } from '../../../../properties/registry.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
 import { withArrows } from './arrows.ts';
-import type { Explained } from './clauses.ts';
+import type { ExplainedViolation } from './clauses.ts';
 import type { CoordinatorMethods } from './contract.ts';
 import { Session } from './session.ts';
 
@@ -70,11 +70,11 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   readonly session: Session;
   readonly incarnations: Incarnations<CoordinatorMethods>;
   /** The schedule came to its end with nothing open, so another one may use the process. */
-  isClean = false;
+  hasEndedCleanly = false;
   /** The running schedule sets this, to turn a violated property into a clause, a message and a reason. */
-  explain: ((property: string, last: Observation) => Explained | undefined) | undefined;
+  explain: ((property: string, last: Observation) => ExplainedViolation | undefined) | undefined;
   /** Where the current schedule begins in the trace. */
-  shownFrom = 0;
+  scheduleStartIndex = 0;
   /** The indexes of the `CHART_PATHS` that the coordinator has followed. */
   readonly walked: number[] = [];
 
@@ -134,7 +134,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   }
 
   override schedule() {
-    return super.schedule(this.recorder.trace.slice(this.shownFrom));
+    return super.schedule(this.recorder.trace.slice(this.scheduleStartIndex));
   }
 
   /** A violation names its composite. Any other failure lies in the last schedule, and often in one composite of it. */
@@ -144,7 +144,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
     if (violations.length > 0 || first === undefined) return trace;
     const needsOthers = first.clause === 'CEF-PRE-19' || first.reason?.code.startsWith('coordinator/beside-') === true;
     const own = needsOthers ? undefined : trace[first.reason?.events[0] ?? -1]?.composite;
-    return trace.slice(this.shownFrom).filter(({ composite }) => composite === (own ?? composite));
+    return trace.slice(this.scheduleStartIndex).filter(({ composite }) => composite === (own ?? composite));
   }
 
   override timeline(): Timeline {
@@ -164,7 +164,8 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
 
   override async end(): Promise<void> {
     const { reuse } = this.options;
-    const isReusable = this.isClean && this.failures.length === 0 && this.session.composites.length < MAX_COMPOSITES;
+    const isReusable =
+      this.hasEndedCleanly && this.failures.length === 0 && this.session.composites.length < MAX_COMPOSITES;
     this.session.listener = undefined;
     await (reuse !== undefined && isReusable ? reuse.leave(this.session) : this.session.end());
   }

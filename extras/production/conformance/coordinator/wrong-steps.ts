@@ -7,27 +7,33 @@
  */
 import type { Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
-import { type CallHistory, hasReturned, nameOf, type RecordedCall } from './history.ts';
+import { type CallHistory, hasReturned, methodAndChildOf, type RecordedCall } from './history.ts';
 import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 
 const lastAnswered = (calls: readonly RecordedCall[]): RecordedCall | undefined =>
   calls.findLast(({ response }) => response !== undefined);
 
-export const foreignCounted = (history: CallHistory, call: RecordedCall): Reason =>
+export const whyForeignReceiptCounted = (history: CallHistory, call: RecordedCall): Reason =>
   history.reason(
     'coordinator/foreign-receipt-counted',
-    { call: nameOf(call), member: call.response?.word ?? '' },
+    { call: methodAndChildOf(call), member: call.response?.word ?? '' },
     call,
   );
 
 /** Returns a reason only if an earlier receipt had another final state. */
-export function whyChanged({ history, final: before }: SimulatedComposite, state: string): Reason | undefined {
+export function whyFinalStateChanged(
+  { history, firstFinalState: before }: SimulatedComposite,
+  state: string,
+): Reason | undefined {
   if (before === undefined || before === state) return undefined;
   const { lastDisruption: disruption } = history;
-  return history.reason(disruption === undefined ? 'coordinator/outcome-changed' : `coordinator/changed-by-${disruption}`, {
-    before,
-    state,
-  });
+  return history.reason(
+    disruption === undefined ? 'coordinator/outcome-changed' : `coordinator/changed-by-${disruption}`,
+    {
+      before,
+      state,
+    },
+  );
 }
 
 /** The coordinator sends or reports a decision that the log has not returned to it. */
@@ -43,7 +49,7 @@ export function whyUnconfirmedDecision(composite: SimulatedComposite, value: Dec
   if (answered === undefined) return history.reason('coordinator/decided-before-answer', { value }, last);
   if (hasReturned(answered, 'EMPTY'))
     return history.reason('coordinator/decided-on-empty', { value }, ...toLog.slice(-2));
-  const facts = { value, call: answered.method, answer: history.answerTo(answered) };
+  const facts = { value, call: answered.method, answer: history.describeResponseTo(answered) };
   return history.reason('coordinator/decided-on-unclear', facts, answered);
 }
 
@@ -53,14 +59,14 @@ function whyOverruled({ history, isSplit, seen }: SimulatedComposite, value: Dec
   const last = lastAnswered(history.calls) ?? first;
   const facts = { value, held };
   if (last.response?.kind === 'retired') return history.reason('coordinator/retired-misread', facts, last);
-  if (history.isBeforeKill(first) && lastAnswered(history.sinceRestart) === undefined)
+  if (history.isBeforeKill(first) && lastAnswered(history.callsSinceRestart) === undefined)
     return history.reason('coordinator/decided-at-restart', { value }, first);
   if (hasReturned(last, held)) {
     const code = history.kills.length > 0 ? 'coordinator/log-overruled-at-restart' : 'coordinator/log-overruled';
     return history.reason(code, { ...facts, call: last.method }, last);
   }
   if (last.method.startsWith('log.')) {
-    const unclear = { value, call: last.method, answer: history.answerTo(last) };
+    const unclear = { value, call: last.method, answer: history.describeResponseTo(last) };
     return history.reason('coordinator/decided-on-unclear', unclear, last);
   }
   const badResponse = history.calls
@@ -69,13 +75,16 @@ function whyOverruled({ history, isSplit, seen }: SimulatedComposite, value: Dec
   if (isSplit && hasReturned(badResponse, 'CANNOT_POST', 'REJECTED'))
     return history.reason('coordinator/split-hidden', { state: 'ABORTED' }, badResponse);
   const since = seen.deadline ? 'the deadline had passed' : 'nothing had failed';
-  const after = badResponse === undefined ? since : `${nameOf(badResponse)} got ${history.answerTo(badResponse)}`;
+  const after =
+    badResponse === undefined
+      ? since
+      : `${methodAndChildOf(badResponse)} got ${history.describeResponseTo(badResponse)}`;
   return history.reason('coordinator/turned-back', { ...facts, after }, first, badResponse);
 }
 
 /** The coordinator tries COMMIT without a timely PREPARED of this child. */
 export function whyWithoutVote({ history, given }: SimulatedComposite, { name: child, vote }: SimulatedChild): Reason {
-  const asked = history.to('sink.prepare', child);
+  const asked = history.callsTo('sink.prepare', child);
   const last =
     vote === 'late' ? asked.find((each) => hasReturned(each, 'PREPARED')) : (lastAnswered(asked) ?? asked.at(-1));
   const wasKilled = history.kills.length > 0;
@@ -85,27 +94,27 @@ export function whyWithoutVote({ history, given }: SimulatedComposite, { name: c
     return history.reason(`coordinator/${code}`, { child }, last);
   }
   if (last === undefined && !wasKilled) return history.reason('coordinator/vote-not-asked', { child });
-  if (last?.response?.kind === 'foreign') return foreignCounted(history, last);
+  if (last?.response?.kind === 'foreign') return whyForeignReceiptCounted(history, last);
   if (wasKilled && last?.response === undefined)
     return history.reason('coordinator/vote-missing-after-restart', { child }, last);
-  return history.reason('coordinator/vote-missing', { child, answer: history.answerTo(last) }, last);
+  return history.reason('coordinator/vote-missing', { child, answer: history.describeResponseTo(last) }, last);
 }
 
 /** The coordinator tries COMMIT without a successful `ped.check` immediately before. */
-export function whyUnchecked({ history }: SimulatedComposite): Reason {
+export function whyHandleUnchecked({ history }: SimulatedComposite): Reason {
   const { calls } = history;
   const write = calls.findLast(({ method }) => method === 'log.cas');
-  const check = history.to('ped.check').at(-1);
+  const check = history.callsTo('ped.check').at(-1);
   if (history.kills.length > 0 && (check === undefined || history.isBeforeKill(check)))
     return history.reason('coordinator/no-check-after-restart', {}, write);
   if (check === undefined) return history.reason('coordinator/no-check', {});
   if (!hasReturned(check, 'true'))
-    return history.reason('coordinator/check-not-passed', { answer: history.answerTo(check) }, check);
+    return history.reason('coordinator/check-not-passed', { answer: history.describeResponseTo(check) }, check);
   const earlier = calls.slice(calls.indexOf(check)).find((each) => each.method === 'log.cas' && each !== write);
   if (earlier !== undefined) return history.reason('coordinator/check-reused', {}, check, earlier);
   const ms = (write?.at ?? 0) - (check.response?.at ?? 0);
   const isEarly = calls.some(
-    ({ method, response }) => method === 'sink.prepare' && (response?.after ?? 0) > calls.indexOf(check),
+    ({ method, response }) => method === 'sink.prepare' && (response?.callsMadeBefore ?? 0) > calls.indexOf(check),
   );
   return isEarly || ms === 0
     ? history.reason('coordinator/check-before-votes', {}, check)
@@ -113,7 +122,7 @@ export function whyUnchecked({ history }: SimulatedComposite): Reason {
 }
 
 /** The coordinator tries ABORT although nothing has gone wrong. */
-export function whyAborts({ history, isFar, spec, others }: SimulatedComposite): Reason {
+export function whyAborts({ history, hasFarDeadline: isFar, spec, others }: SimulatedComposite): Reason {
   if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });
   if (history.lastDisruption === 'repeat') return history.reason('coordinator/aborts-when-given-again', {});
   const hasAnotherFailed = others.some(({ seen, log }) => seen.fault || log === 'ABORT');
@@ -123,17 +132,21 @@ export function whyAborts({ history, isFar, spec, others }: SimulatedComposite):
 /** Returns a reason if a child can still post, and the coordinator may have mistaken its last response for a refusal. */
 function mistakenEnd({ history, required }: SimulatedComposite): Reason | undefined {
   const call = required
-    .flatMap(({ name }) => lastAnswered(history.to('sink.commit', name)) ?? [])
+    .flatMap(({ name }) => lastAnswered(history.callsTo('sink.commit', name)) ?? [])
     .find((each) => !hasReturned(each, 'EFFECTUATED', 'CANNOT_POST', 'REJECTED'));
   const hasRefusal = history.calls.some(
     (each) => each.method === 'sink.commit' && hasReturned(each, 'CANNOT_POST', 'REJECTED'),
   );
   if (call === undefined || hasRefusal) return undefined;
-  return history.reason('coordinator/taken-for-never', { call: nameOf(call), answer: history.answerTo(call) }, call);
+  return history.reason(
+    'coordinator/taken-for-never',
+    { call: methodAndChildOf(call), answer: history.describeResponseTo(call) },
+    call,
+  );
 }
 
 /** The coordinator asks for a compensation that is not due. */
-export function whyNoSplit(composite: SimulatedComposite, child: string): Reason {
+export function whyCompensationNotDue(composite: SimulatedComposite, child: string): Reason {
   const { history, posted } = composite;
   const code = posted.some(({ name }) => name === child) ? 'reverses-without-split' : 'reverses-unposted';
   return mistakenEnd(composite) ?? history.reason(`coordinator/${code}`, { child });
@@ -148,11 +161,15 @@ export function whyMisreported(composite: SimulatedComposite, state: string): Re
   if (composite.log !== 'COMMIT') return whyUnconfirmedDecision(composite, 'COMMIT');
   const unposted = required.find(({ end }) => end !== 'posted');
   if (state === 'EFFECTUATED' && unposted !== undefined) {
-    const call = lastAnswered(history.to('sink.commit', unposted.name));
+    const call = lastAnswered(history.callsTo('sink.commit', unposted.name));
     if (call === undefined) return history.reason('coordinator/success-before-answer', { child: unposted.name });
     if (isSplit) return history.reason('coordinator/split-hidden', { state }, call);
-    if (call.response?.kind === 'foreign') return foreignCounted(history, call);
-    return history.reason('coordinator/taken-for-effect', { call: nameOf(call), answer: history.answerTo(call) }, call);
+    if (call.response?.kind === 'foreign') return whyForeignReceiptCounted(history, call);
+    return history.reason(
+      'coordinator/taken-for-effect',
+      { call: methodAndChildOf(call), answer: history.describeResponseTo(call) },
+      call,
+    );
   }
   if (!isSplit) return mistakenEnd(composite) ?? history.reason('coordinator/split-not-true', { state });
   const unreversed = posted.filter(({ attempts }) => ![...attempts.values()].includes('EFFECTUATED'));
@@ -163,48 +180,53 @@ export function whyMisreported(composite: SimulatedComposite, state: string): Re
     return history.reason('coordinator/refusal-hidden', { child: refusal.child ?? '', state }, refusal);
   const failed = posted.map(reversalOf).find((each) => each?.response?.kind === 'error');
   if (failed !== undefined) {
-    const facts = { state, call: nameOf(failed), answer: history.answerTo(failed) };
+    const facts = { state, call: methodAndChildOf(failed), answer: history.describeResponseTo(failed) };
     return history.reason('coordinator/reversal-assumed', facts, failed);
   }
   const open = required.find(({ end }) => end === 'promised') ?? unreversed[0];
   if (state !== 'CONTAINED' || open === undefined) return history.reason('coordinator/split-not-true', { state });
   if (open.end === 'promised') return history.reason('coordinator/contained-while-open', { child: open.name });
-  const posting = history.to('sink.commit', open.name).find((each) => hasReturned(each, 'EFFECTUATED'));
+  const posting = history.callsTo('sink.commit', open.name).find((each) => hasReturned(each, 'EFFECTUATED'));
   const firstIssue = history.calls.findIndex(({ method }) => method === 'ped.issue');
-  const hasPostedLate = open.issued === 0 && firstIssue >= 0 && firstIssue < (posting?.response?.after ?? 0);
+  const hasPostedLate =
+    open.highestAttempt === 0 && firstIssue >= 0 && firstIssue < (posting?.response?.callsMadeBefore ?? 0);
   const code = hasPostedLate ? 'coordinator/posted-after-split' : 'coordinator/contained-without-reversal';
   return history.reason(code, { child: open.name }, posting);
 }
 
 /** The child was reversed twice. */
-export function whyTwice({ history }: SimulatedComposite, child: string): Reason {
-  const sent = history.to('sink.compensate', child);
+export function whyReversedTwice({ history }: SimulatedComposite, child: string): Reason {
+  const sent = history.callsTo('sink.compensate', child);
   const before = sent.findLast(({ attempt }) => attempt !== sent.at(-1)?.attempt);
   if (before?.response?.kind === 'error')
-    return history.reason('coordinator/new-attempt-after-error', { child, answer: history.answerTo(before) }, before);
+    return history.reason(
+      'coordinator/new-attempt-after-error',
+      { child, answer: history.describeResponseTo(before) },
+      before,
+    );
   const isAfterKill = before !== undefined && history.isBeforeKill(before);
   const code = isAfterKill ? 'coordinator/new-attempt-after-restart' : 'coordinator/new-attempt-without-refusal';
   return history.reason(code, { child }, before);
 }
 
 /** A post-only or optional child was sent its commit before its turn. */
-export function whyEarly(composite: SimulatedComposite, child: string): Reason {
+export function whyCommitSentEarly(composite: SimulatedComposite, child: string): Reason {
   const { history } = composite;
   const before = composite.optional.some(({ name }) => name === child) ? composite.required : composite.preparing;
   const other = before.find(({ end }) => end !== 'posted')?.name ?? 'another child';
-  const call = lastAnswered(history.to('sink.commit', other));
+  const call = lastAnswered(history.callsTo('sink.commit', other));
   const code = history.kills.length > 0 ? 'coordinator/told-early-after-restart' : 'coordinator/told-early';
-  return history.reason(code, { child, other, answer: history.answerTo(call) }, call);
+  return history.reason(code, { child, other, answer: history.describeResponseTo(call) }, call);
 }
 
 /** The coordinator refuses a valid composite. */
 export function whyRefused(composite: SimulatedComposite, code: string): Reason {
-  const { history, spec, isFar, states, others } = composite;
+  const { history, spec, hasFarDeadline: isFar, states, others } = composite;
   if (states.size > 0) return history.reason('coordinator/refuses-repeat', { code });
   if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });
   if (spec.children.some(({ id }) => id !== undefined)) return history.reason('coordinator/refuses-odd-ids', { code });
-  const open = others.filter(({ final }) => final === undefined).length;
-  return composite.amongOthers(
+  const open = others.filter(({ firstFinalState: final }) => final === undefined).length;
+  return composite.blameOtherCompositesOr(
     open > 2
       ? history.reason('coordinator/refuses-when-busy', { code, open })
       : history.reason('coordinator/refuses', { code }),

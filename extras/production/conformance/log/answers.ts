@@ -1,10 +1,10 @@
 /**
  * Reduces the JSON-RPC response of a log to the `answer` of an operation in the history, and turns that answer into an observation for the trace. trial.ts
- * calls these functions after each read and write. `valueIn` reads the value of a result, also of a retired register.
+ * calls these functions after each read and write. `valueInLogResponse` reads the value of a result, also of a retired register.
  */
 
 import type { ResultOf, RpcOutcome } from '../../../../conformance/kit/contract/contract.ts';
-import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
+import { valueInLogResponse } from '../../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
@@ -18,7 +18,7 @@ type LogResponse<M extends keyof LogMethods> = RpcOutcome<ResultOf<LogMethods, M
 export function writeAnswer(response: LogResponse<'log.cas'>): Write['answer'] | 'failed' {
   if (response?.kind === 'answered') {
     if (response.result.outcome === 'won') return 'won';
-    const value = valueIn(response.result);
+    const value = valueInLogResponse(response.result);
     return value === undefined || value === 'EMPTY' ? 'refused' : value;
   }
   if (response?.kind !== 'error') return 'unknown';
@@ -28,7 +28,7 @@ export function writeAnswer(response: LogResponse<'log.cas'>): Write['answer'] |
 
 export function readAnswer(response: LogResponse<'log.read'>): Read['answer'] {
   if (response?.kind !== 'answered') return 'unknown';
-  return valueIn(response.result) ?? 'unknown';
+  return valueInLogResponse(response.result) ?? 'unknown';
 }
 
 export function observedWrite(value: Decision, answer: Write['answer'] | 'failed'): ObservationBody {

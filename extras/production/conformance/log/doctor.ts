@@ -4,16 +4,16 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import type { NoteStep } from '../../../../conformance/harness/runner/doctor.ts';
+import type { RecordCheckupStep } from '../../../../conformance/harness/runner/doctor.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import { COORDINATOR } from './cases/context.ts';
 import type { LogTrial } from './trial.ts';
 
-export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> {
+export async function logDoctor(trial: LogTrial, note: RecordCheckupStep): Promise<void> {
   const { log, logId } = await trial.start();
   note('initialize', true, `${log.name} ${log.version}, logId ${logId}`);
   /** The id is random, since a log that outlives this command may have the registers of an earlier one. */
-  const register = trial.register({ compositeId: `doctor.${randomUUID()}` });
+  const register = trial.newRegister({ compositeId: `doctor.${randomUUID()}` });
   const { answer: before } = await trial.read(COORDINATOR, register);
   note(
     'log.read',

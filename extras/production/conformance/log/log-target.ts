@@ -29,16 +29,16 @@ export const adaptedLog =
     const made = (await create(host)) as TargetObject | DecisionLog;
     if ('handle' in made) return made;
     const { name = 'decision log', version = '0', keepsInFolder = false } = made;
-    return new LogObject(() => Promise.resolve({ log: made, name, version, keepsInFolder }));
+    return new DecisionLogAdapter(() => Promise.resolve({ log: made, name, version, keepsInFolder }));
   };
 
 /** `open` is called once, at the first request. */
 export const logTarget =
   (open: () => Promise<DescribedLog>): CreateTarget =>
   () =>
-    new LogObject(open);
+    new DecisionLogAdapter(open);
 
-export class LogObject implements TargetObject {
+export class DecisionLogAdapter implements TargetObject {
   private readonly open: () => Promise<DescribedLog>;
   private opened: Promise<DescribedLog> | undefined;
 

@@ -3,7 +3,7 @@
  * the strict profile. Each option names the targets to which it applies, by a pattern (`names`) and in words (`called`).
  */
 
-import { WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
+import { POWER_LOSS_NOT_TESTED_TEXT } from '../../../../conformance/harness/power/coverage.ts';
 import { defineRole } from '../../../../conformance/harness/role.ts';
 import { ANY_TARGET } from '../../../../conformance/harness/runner/role-options.ts';
 import { NotJudged } from '../../../../conformance/io/could-not-run.ts';
@@ -69,7 +69,7 @@ export const LOG = defineRole({
         ...(unjudged.includes('settings-keep-promises')
           ? ['a power failure: the settings of the store could not be read, so nothing calls it strict']
           : []),
-        WITHOUT_POWER_LOSS,
+        POWER_LOSS_NOT_TESTED_TEXT,
       ],
     };
   },

@@ -1,7 +1,7 @@
 /**
  * Holds the state of one case against a decision log. A case calls `read` and `write` in the name of several parties, and may `crash` the log meanwhile. Each
  * operation goes into the `history`, which judge-history.ts checks, and into the trace for the report. `incarnations` starts, calls and kills the target
- * (`pullPlug`). `options.power` exists only under `--power-loss`, and simulates what a power cut leaves on the disk.
+ * (`killAtOnce`). `options.power` exists only under `--power-loss`, and simulates what a power cut leaves on the disk.
  */
 
 import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';
@@ -31,7 +31,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   /** The errors that the log returned while there was no fault. */
   readonly errors: string[] = [];
   /** For each operation, the index of its response in the trace. */
-  readonly learnedAt = new Map<LogOperation, number>();
+  readonly responseIndexOf = new Map<LogOperation, number>();
   private readonly registers = new Map<string, Register>();
   private readonly startTime = preciseTime();
   private ticks = 0;
@@ -52,7 +52,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   /** Marks a server's files as durable, since in real use it has made its tables long before the decisions that are tested. */
   override async start(): Promise<ResultOf<LogMethods, 'initialize'>> {
     const introduction = await super.start();
-    if (this.server !== undefined) this.options.power?.settle(this.server.dataDir);
+    if (this.server !== undefined) this.options.power?.markDurable(this.server.dataDir);
     return introduction;
   }
 
@@ -75,7 +75,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   // ---- what parties ask ---------------------------------------------------------------------------------------------
 
   /** Returns an empty register that no other case or run has used. `variant` overrides its id or digest. */
-  register(variant: Partial<Register> = {}): Register {
+  newRegister(variant: Partial<Register> = {}): Register {
     const count = this.registers.size + 1;
     const made = {
       compositeId: `${this.name}.composite-${count}`,
@@ -99,7 +99,8 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     const answer = writeAnswer(response);
     this.recorder.record(this.now(), writer.role, about, observedWrite(value, answer));
     if (answer === 'failed') return answer;
-    if (answer !== 'unknown') this.options.power?.committed(this.storeFolder, `the write of ${value} was answered`);
+    if (answer !== 'unknown')
+      this.options.power?.noteCommitment(this.storeFolder, `the write of ${value} was answered`);
     const timed = {
       register: registerName(register),
       party: writer.name,
@@ -132,7 +133,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
 
   private keep(operation: LogOperation): void {
     this.history.push(operation);
-    this.learnedAt.set(operation, this.recorder.trace.length - 1);
+    this.responseIndexOf.set(operation, this.recorder.trace.length - 1);
   }
 
   /** Calls the log. `response` is undefined if the party has stopped waiting or the connection was lost. `ended` is the tick of its arrival. */
@@ -175,7 +176,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   }
 
   /** Runs `work`, during which a call may rightly get no response, and then waits until the log responds again. */
-  async duringTrouble<T>(work: () => Promise<T>): Promise<T> {
+  async duringFault<T>(work: () => Promise<T>): Promise<T> {
     this.isDuringFault = true;
     try {
       return await work();
@@ -201,7 +202,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
 
   private async restart(): Promise<void> {
     if (this.server === undefined) {
-      this.incarnations.pullPlug();
+      this.incarnations.killAtOnce();
       await this.incarnations.waitUntilDead();
       await this.start();
     } else {
@@ -220,7 +221,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   /** Polls until a read succeeds, since a store accepts connections before it has recovered. */
   private async waitUntilResponding(): Promise<void> {
     const until = preciseTime() + RECOVERY_MS;
-    const register = this.register();
+    const register = this.newRegister();
     for (; preciseTime() < until; await sleep(POLL_MS)) {
       if ((await this.ask('log.read', register)).response?.kind === 'answered') return;
       await this.server?.mustBeRunning();

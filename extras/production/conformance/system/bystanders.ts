@@ -4,10 +4,10 @@
  * (`startHanging`, `withholdResponse`, `endWithheldCalls`).
  */
 
-import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
+import { valueInLogResponse } from '../../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
-import { failure, type RpcAnswer, type RpcFields } from './calls.ts';
+import { errorResponse, type RpcAnswer, type RpcFields } from './calls.ts';
 import type { Member } from './member.ts';
 import { TIMES } from './scenario.ts';
 import { stage } from './staging.ts';
@@ -37,8 +37,8 @@ export class Bystanders {
   }
 
   /** Runs all bystanders to their end, in batches. */
-  async pass(): Promise<void> {
-    for (let count = 0; count < this.all.length && !this.trial.isBroken; count += BATCH) {
+  async runAllToEnd(): Promise<void> {
+    for (let count = 0; count < this.all.length && !this.trial.hasViolation; count += BATCH) {
       const batch = this.all.slice(count, count + BATCH);
       await this.submit(batch);
       if ((await this.pollUntilTrue(batch, (each) => this.hasOutcome(each))).length > 0)
@@ -52,13 +52,13 @@ export class Bystanders {
   }
 
   /** Coordinator and log must still know how each of them has ended. */
-  async checkKept(): Promise<void> {
+  async checkStillKnown(): Promise<void> {
     const { trial, all } = this;
     const { deployment } = trial;
     const decided = (each: WatchedComposite) => (each.claimed?.state === 'ABORTED' ? 'ABORT' : 'COMMIT');
     const isLogged = async (each: WatchedComposite) => {
       const answer = await deployment.send(deployment.member('log'), 'log.read', each.register);
-      return answer.kind === 'result' && valueIn(answer.result) === decided(each);
+      return answer.kind === 'result' && valueInLogResponse(answer.result) === decided(each);
     };
     const isReported = async (each: WatchedComposite) => (await this.receiptOf(each)).state === each.claimed?.state;
     for (const [party, clause, isKept] of [
@@ -72,13 +72,13 @@ export class Bystanders {
   }
 
   /** Resolves once each of them hangs, or the system has had its time to get there. */
-  async hang(): Promise<void> {
+  async startHanging(): Promise<void> {
     await this.submit(this.all);
     await this.pollUntilTrue(this.all, async (each) => this.hanging.has(each), 2 * this.trial.ttlMs);
   }
 
   /** Withholds the response to a bystander's commit, and to whatever the sink then asks the log about it. It returns undefined for any other call. */
-  held(from: Member, to: Member, method: string, params: RpcFields): Promise<RpcAnswer> | undefined {
+  withholdResponse(from: Member, to: Member, method: string, params: RpcFields): Promise<RpcAnswer> | undefined {
     const composite = this.all.find(({ register }) => register.compositeId === params.compositeId);
     if (composite === undefined) return undefined;
     const committedSinks = this.hanging.get(composite) ?? new Set();
@@ -90,15 +90,15 @@ export class Bystanders {
     return new Promise((answer) => this.waiting.push(answer));
   }
 
-  letGo(): void {
-    for (const answer of this.waiting.splice(0)) answer(failure(ERROR_CODES.noReply, 'no reply'));
+  endWithheldCalls(): void {
+    for (const answer of this.waiting.splice(0)) answer(errorResponse(ERROR_CODES.noReply, 'no reply'));
   }
 
   private async submit(batch: readonly WatchedComposite[]): Promise<void> {
     const { deployment } = this.trial;
     await stage(deployment, batch);
     for (const each of batch)
-      await deployment.ask(deployment.member('coordinator'), 'coordinator.effectuate', each.given);
+      await deployment.callOrThrow(deployment.member('coordinator'), 'coordinator.effectuate', each.given);
   }
 
   private async receiptOf({ register }: WatchedComposite): Promise<RpcFields> {
@@ -108,7 +108,7 @@ export class Bystanders {
   }
 
   private async hasOutcome(composite: WatchedComposite): Promise<boolean> {
-    composite.receipt(await this.receiptOf(composite));
+    composite.noteClaimedOutcome(await this.receiptOf(composite));
     return composite.claimed !== undefined;
   }
 

@@ -5,19 +5,22 @@
 
 import * as z from 'zod';
 import { timeoutSignal } from '../../../../conformance/io/clock.ts';
-import { exchange, reasonOf } from '../../../../conformance/io/http-request.ts';
+import { reasonOfFetchError, sendHttpRequest } from '../../../../conformance/io/http-request.ts';
 import { ERROR_CODES, type RpcError } from '../../../../conformance/kit/contract/errors.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { jsonIn } from '../../../../model/lenient.ts';
+import { parseJsonOrUndefined } from '../../../../model/lenient.ts';
 import type { Member } from './member.ts';
 
 export type RpcFields = Readonly<Record<string, unknown>>;
 export type RpcAnswer =
   { readonly kind: 'result'; readonly result: RpcFields } | { readonly kind: 'error'; readonly error: RpcError };
 
-export const failure = (code: number, message: string): RpcAnswer => ({ kind: 'error', error: { code, message } });
+export const errorResponse = (code: number, message: string): RpcAnswer => ({
+  kind: 'error',
+  error: { code, message },
+});
 
-export const NO_ANSWER = 'which is no JSON-RPC answer';
+export const NOT_JSON_RPC_SUFFIX = 'which is no JSON-RPC answer';
 
 const answerSchema = z.union([
   z.object({ result: z.looseObject({}) }),
@@ -26,7 +29,9 @@ const answerSchema = z.union([
 
 /** An MCP server may answer with a stream of events, of which the last one is the answer. */
 function answerIn(text: string): RpcAnswer | undefined {
-  const read = answerSchema.safeParse(jsonIn([...text.matchAll(/^data:(.+)$/gm)].at(-1)?.[1] ?? text)).data;
+  const read = answerSchema.safeParse(
+    parseJsonOrUndefined([...text.matchAll(/^data:(.+)$/gm)].at(-1)?.[1] ?? text),
+  ).data;
   return read && ('result' in read ? { kind: 'result', result: read.result } : { kind: 'error', error: read.error });
 }
 
@@ -36,13 +41,15 @@ export async function request({ port }: Member, method: string, params: object, 
   const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
   const signal = timeoutSignal(timeoutMs);
   try {
-    const { status, text } = await exchange(url, { method: 'POST', headers, body }, { signal });
+    const { status, text } = await sendHttpRequest(url, { method: 'POST', headers, body }, { signal });
     const quoted = JSON.stringify(excerpt(text));
-    return answerIn(text) ?? failure(ERROR_CODES.indefinite, `HTTP ${status} with ${quoted}, ${NO_ANSWER}`);
+    return (
+      answerIn(text) ?? errorResponse(ERROR_CODES.indefinite, `HTTP ${status} with ${quoted}, ${NOT_JSON_RPC_SUFFIX}`)
+    );
   } catch (error) {
-    return failure(
+    return errorResponse(
       ERROR_CODES.noReply,
-      signal.aborted ? `no answer in ${timeoutMs} ms (--call-timeout)` : reasonOf(error),
+      signal.aborted ? `no answer in ${timeoutMs} ms (--call-timeout)` : reasonOfFetchError(error),
     );
   }
 }

@@ -8,7 +8,7 @@ import type { CaseRow } from '../../../../conformance/harness/case-row.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { NotReached } from '../../../../conformance/io/could-not-run.ts';
 import { type SystemFile, storesIn } from './file.ts';
-import { SystemRun } from './play.ts';
+import { SystemRun } from './run-schedule.ts';
 import type { SystemFaultName, SystemScenario } from './scenario.ts';
 import { CLAUSES, SystemTrial } from './trial.ts';
 
@@ -31,7 +31,7 @@ export interface SystemCase extends CaseRow {
 export const HINT =
   'test the process of the first wrong step alone; it must reach the log by {log.url}, and its probe must list every reservation';
 
-export const ONE: SystemScenario = { composites: [{ n: 1 }] };
+export const ONE_COMPOSITE: SystemScenario = { composites: [{ n: 1 }] };
 /** This is more than a page of a usual size takes: 100, 128. */
 const CROWD = 130;
 const DECIDES = / coordinator writes COMMIT$/;
@@ -42,16 +42,16 @@ export const alterable = ({ sinks }: SystemFile): string[] =>
 
 const common = { clauses: CLAUSES, hint: HINT };
 
-export const CLOSES: SystemCase = {
+export const FAULT_FREE_CASE: SystemCase = {
   ...common,
   id: 'act-closes',
   title: 'Nothing goes wrong: every sink posts once, and the receipt says EFFECTUATED.',
   clauses: [...CLAUSES, 'SYSTEM-PROGRESS'],
-  scenario: () => ({ ...ONE, lingers: true }),
+  scenario: () => ({ ...ONE_COMPOSITE, lingers: true }),
 };
 
 export const CASES: readonly SystemCase[] = [
-  CLOSES,
+  FAULT_FREE_CASE,
   {
     ...common,
     id: 'act-altered',
@@ -63,21 +63,21 @@ export const CASES: readonly SystemCase[] = [
     ...common,
     id: 'coordinator-dies-after-commit',
     title: 'The coordinator dies once the log holds COMMIT: every sink finds the decision at its timer, and posts.',
-    scenario: () => ONE,
+    scenario: () => ONE_COMPOSITE,
     plannedFault: { fault: 'coordinator-dies', at: /^c1 \S+ commit$/, missed: UNDECIDED },
   },
   {
     ...common,
     id: 'coordinator-dies-before-commit',
     title: 'The coordinator dies with every vote in hand: the sinks write ABORT at their timers, and release.',
-    scenario: () => ONE,
+    scenario: () => ONE_COMPOSITE,
     plannedFault: { fault: 'coordinator-dies', at: DECIDES, missed: UNDECIDED },
   },
   {
     ...common,
     id: 'store-dies-in-decision',
     title: "The log's store is killed while it records COMMIT, before its reply.",
-    scenario: () => ({ ...ONE, isPatient: true }),
+    scenario: () => ({ ...ONE_COMPOSITE, isPatient: true }),
     plannedFault: {
       fault: 'store-killed-after',
       at: /^log /,
@@ -90,7 +90,7 @@ export const CASES: readonly SystemCase[] = [
     ...common,
     id: 'store-dies-in-commit',
     title: "A sink's store is killed while it commits the effect, before its reply.",
-    scenario: () => ({ ...ONE, isPatient: true }),
+    scenario: () => ({ ...ONE_COMPOSITE, isPatient: true }),
     plannedFault: {
       fault: 'store-killed-after',
       at: /^(?!log |coordinator )/,
@@ -106,22 +106,22 @@ export const CASES: readonly SystemCase[] = [
     ...common,
     id: 'promises-of-weeks',
     title: 'Promises and the deadline are 25 days away, more than 31 bits of ms hold, and nothing goes wrong.',
-    clauses: CLOSES.clauses,
-    scenario: () => ({ ...ONE, isFar: true }),
+    clauses: FAULT_FREE_CASE.clauses,
+    scenario: () => ({ ...ONE_COMPOSITE, isFar: true }),
   },
   {
     ...common,
     id: 'dozens-of-calls-hang',
     title: 'The commits of eleven composites stay open at every sink, and nothing happens to a twelfth.',
-    clauses: CLOSES.clauses,
-    scenario: () => ({ ...ONE, hanging: 11 }),
+    clauses: FAULT_FREE_CASE.clauses,
+    scenario: () => ({ ...ONE_COMPOSITE, hanging: 11 }),
   },
   {
     ...common,
     id: 'restart-after-a-crowd',
     title: `${CROWD} composites have ended. Once the log holds COMMIT for another one, coordinator, log and sinks are killed.`,
     clauses: [...CLAUSES, 'CEF-COO-22'],
-    scenario: () => ({ ...ONE, isPatient: true, crowd: CROWD }),
+    scenario: () => ({ ...ONE_COMPOSITE, isPatient: true, crowd: CROWD }),
     plannedFault: { fault: 'all-killed', at: /^c1 \S+ commit$/, missed: UNDECIDED },
   },
 ];
@@ -149,20 +149,23 @@ class SingleFaultInjector extends Injector<string> {
  */
 async function warmUp({ options: { transcript: _, ...options }, deployment }: SystemTrial): Promise<boolean> {
   const trial = new SystemTrial({ ...options, name: `${options.name}-warm-up` }, deployment);
-  await new SystemRun(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
+  await new SystemRun(trial, { ...ONE_COMPOSITE, isPatient: true }, new Injector<string>([])).run();
   return trial.failures.length === 0;
 }
 
-export async function playCase({ scenario, injector, plannedFault }: SystemCase, trial: SystemTrial): Promise<void> {
+export async function runSystemCase(
+  { scenario, injector, plannedFault }: SystemCase,
+  trial: SystemTrial,
+): Promise<void> {
   const used = injector ?? new SingleFaultInjector(plannedFault);
   const wanted = scenario(trial.deployment.file);
   const isLongOrLarge = (wanted.isFar ?? wanted.crowd ?? wanted.hanging) !== undefined;
-  const isCold = (isLongOrLarge || (injector ?? plannedFault) !== undefined) && trial.deployment.schedules === 0;
+  const isCold = (isLongOrLarge || (injector ?? plannedFault) !== undefined) && trial.deployment.schedulesRun === 0;
   trial.showsTimeline = injector === undefined;
-  const hasWarmUpPassed = !isCold || (await trial.after(warmUp(trial)));
+  const hasWarmUpPassed = !isCold || (await trial.restartClockAfter(warmUp(trial)));
   /** A failure with one plain composite must not be blamed on long times or large numbers. */
   if (isLongOrLarge && !hasWarmUpPassed) {
-    await new SystemRun(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
+    await new SystemRun(trial, { ...ONE_COMPOSITE, isPatient: true }, new Injector<string>([])).run();
     throw new NotReached('the plain composite before it did not take effect');
   }
   await new SystemRun(trial, wanted, used).run();

@@ -19,14 +19,14 @@ import { sleep, wallTime } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import { filledCommand } from '../../../../conformance/io/launch/filled-command.ts';
 import { killLeftoverProcesses } from '../../../../conformance/io/launch/process.ts';
-import { asOneProcess, shellWord } from '../../../../conformance/io/launch/shell.ts';
+import { shellWord, withExecIfPossible } from '../../../../conformance/io/launch/shell.ts';
 import { PROTOCOL_VERSION } from '../../../../conformance/kit/contract/contract.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import { PROBE_METHODS } from '../../../../conformance/kit/contract/probe-methods.ts';
 import { idSchema } from '../../../../model/composite/handle-format.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { nearestText } from '../../../../model/nearest-name.ts';
-import { failure, type RpcAnswer, type RpcFields, request } from './calls.ts';
+import { nearestNameAdvice } from '../../../../model/nearest-name.ts';
+import { errorResponse, type RpcAnswer, type RpcFields, request } from './calls.ts';
 import { environmentOf, PLACEHOLDER, type SinkEntry, type SystemFile, storesIn } from './file.ts';
 import { Member } from './member.ts';
 import { withBuiltin } from './programs.ts';
@@ -65,7 +65,7 @@ export interface Listener {
 }
 
 /** Adds the name of the sink to the failure of its probe. */
-export function ofProbe(sink: string, error: Error): CouldNotRun {
+export function probeFailureOf(sink: string, error: Error): CouldNotRun {
   const { fault, culprit } = error instanceof CouldNotRun ? error : ({ fault: 'harness', culprit: undefined } as const);
   return new CouldNotRun(fault, `${sink}: ${error.message}`, { ...culprit, step: `probe of ${sink}` });
 }
@@ -78,7 +78,7 @@ export class Deployment {
   lastAsked: string | undefined;
   /** The step at which the start has failed. */
   failedStep: string | undefined;
-  schedules = 0;
+  schedulesRun = 0;
   /** The texts of `calls` that have come in a request, each after the name of its store. */
   readonly storeCalls = new Set<string>();
   private readonly options: TrialOptions;
@@ -147,13 +147,13 @@ export class Deployment {
 
   /** Sends a call of the harness, or one that the harness relays. A failure is returned as an error response. */
   async send(to: Member, method: string, params: object): Promise<RpcAnswer> {
-    if (to.state !== 'up') return failure(ERROR_CODES.definite, `${to.name} is not reachable`);
+    if (to.state !== 'up') return errorResponse(ERROR_CODES.definite, `${to.name} is not reachable`);
     const answer = await request(to, method, params, this.options.responseTimeoutMs);
     return to.name === 'log' ? forCaller(answer, Object(params).value) : answer;
   }
 
   /** Sends a call that must succeed, and throws otherwise. */
-  async ask(to: Member, method: string, params: object): Promise<RpcFields> {
+  async callOrThrow(to: Member, method: string, params: object): Promise<RpcFields> {
     const step = `${method} of ${to.name}`;
     this.lastAsked = step;
     const answer = await request(to, method, params, this.options.responseTimeoutMs);
@@ -246,7 +246,7 @@ export class Deployment {
     const introduction =
       server === undefined
         ? {}
-        : await this.ask(member, 'initialize', {
+        : await this.callOrThrow(member, 'initialize', {
             protocolVersion: PROTOCOL_VERSION,
             protocolVersions: [PROTOCOL_VERSION],
             role,
@@ -291,7 +291,7 @@ export class Deployment {
   /** Starts the probe of a sink. Its first response includes its start, so it gets the time limit of a start. */
   private async startProbe(name: string, probe: string): Promise<Probe> {
     const { dataDir } = this.member(name).options;
-    const command = asOneProcess(filled(probe, { data: dataDir, ...(await this.openStoreLinks(probe)) }));
+    const command = withExecIfPossible(filled(probe, { data: dataDir, ...(await this.openStoreLinks(probe)) }));
     if (this.isOver) throw new CannotStart('the run is over');
     const inFolder = `cd ${shellWord(this.folder)} || exit 126; ${command}`;
     const responseTimeoutMs = Math.max(this.options.responseTimeoutMs, this.file.limits.startMs);
@@ -304,7 +304,7 @@ export class Deployment {
     );
     this.probes.push(reader);
     const { settleMs } = await reader.ask('probe.describe', {}).catch((error: Error) => {
-      throw ofProbe(name, error);
+      throw probeFailureOf(name, error);
     });
     return { reader, settleMs };
   }
@@ -322,12 +322,14 @@ export class Deployment {
     if (!isToLog && !isToSink) {
       const child = excerpt(String(childId));
       const isForChild = method.startsWith('sink.') && name === 'coordinator';
-      const what = isForChild ? ` for the child "${child}" (${nearestText(child, Object.keys(this.file.sinks))})` : '';
+      const what = isForChild
+        ? ` for the child "${child}" (${nearestNameAdvice(child, Object.keys(this.file.sinks))})`
+        : '';
       this.listener?.warn(`${name} calls ${method.slice(0, 64)}${what}, which no process of the system answers`);
-      return failure(ERROR_CODES.methodNotFound, 'there is no such method or child');
+      return errorResponse(ERROR_CODES.methodNotFound, 'there is no such method or child');
     }
     const to = this.members.get(isToLog ? 'log' : String(childId));
-    if (to === undefined) return failure(ERROR_CODES.definite, 'the system is starting');
+    if (to === undefined) return errorResponse(ERROR_CODES.definite, 'the system is starting');
     const params = method === 'log.cas' ? { ...given, role: name === 'coordinator' ? name : 'child' } : given;
     return this.listener?.called(this.member(name), to, method, params) ?? this.send(to, method, params);
   }
@@ -337,7 +339,7 @@ export class Deployment {
 function forCaller(answer: RpcAnswer, written: unknown): RpcAnswer {
   if (answer.kind === 'error') return answer;
   const { outcome, value } = answer.result;
-  if (outcome === 'refused' && value === undefined) return failure(ERROR_CODES.refusedWithoutValue, 'refused');
+  if (outcome === 'refused' && value === undefined) return errorResponse(ERROR_CODES.refusedWithoutValue, 'refused');
   return {
     kind: 'result',
     result: { registerId: 'log', ...(outcome === 'won' && { value: written }), ...answer.result },

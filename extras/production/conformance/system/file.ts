@@ -6,10 +6,10 @@ import * as z from 'zod';
 import { HARMLESS_VARIABLES, inheritedVariables } from '../../../../conformance/io/launch/inherited.ts';
 import { missingLibraries } from '../../../../conformance/io/libraries/optional.ts';
 import { actSchema } from '../../../../conformance/kit/contract/act.ts';
-import { bySchema, type LineOf } from '../../../../model/files/document.ts';
+import { type LineOf, readerFromSchema } from '../../../../model/files/document.ts';
 import { type InputProblem, type Parsed, pointerOf } from '../../../../model/input.ts';
 import type { JsonValue } from '../../../../model/json/canonical-json.ts';
-import { nearestText } from '../../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../../model/nearest-name.ts';
 import { builtinIn, PROGRAMS } from './programs.ts';
 
 const MAX_SINKS = 8;
@@ -129,7 +129,7 @@ export const storesIn = ({ stores }: SystemFile, text: string): readonly string[
   Object.keys(stores).filter((name) => text.includes(`{${name}.port}`));
 
 export function readSystem(value: JsonValue): Parsed<SystemFile> {
-  const read = bySchema(systemSchema)(value);
+  const read = readerFromSchema(systemSchema)(value);
   const problems = read.ok ? [...partProblems(read.value, value), ...commandProblems(read.value)] : [];
   return problems.length === 0 ? read : { ok: false, problems };
 }
@@ -184,17 +184,17 @@ export function commandsOf({ coordinator, log, sinks, stores }: SystemFile): rea
 }
 
 /** Yields warnings about what looks like a slip but may be meant, such as a placeholder that is passed on as it stands. */
-export function* doubtsAbout(file: SystemFile, lineOf: LineOf | undefined): Generator<string> {
+export function* systemFileWarnings(file: SystemFile, lineOf: LineOf | undefined): Generator<string> {
   const at = (path: readonly string[]) => `line ${lineOf?.(pointerOf(path)) ?? 1} of the system file`;
   for (const [name, sink] of Object.entries(file.sinks))
     for (const part of ['act', 'altered'] as const)
       for (const [member, value] of Object.entries(sink[part] ?? {}))
         for (const [whole, inner = ''] of JSON.stringify(value).matchAll(PLACEHOLDER))
           if (inner !== 'id')
-            yield `${at(['sinks', name, part, member])}: ${whole} stays as it is; ${nearestText(inner, ['id'])}`;
+            yield `${at(['sinks', name, part, member])}: ${whole} stays as it is; ${nearestNameAdvice(inner, ['id'])}`;
   for (const [name, { act, altered = {} }] of Object.entries(file.sinks))
     for (const member of Object.keys(altered).filter((each) => !Object.hasOwn(act, each)))
-      yield `${at(['sinks', name, 'altered', member])}: "${member}" is added to the act; ${nearestText(member, Object.keys(act))}`;
+      yield `${at(['sinks', name, 'altered', member])}: "${member}" is added to the act; ${nearestNameAdvice(member, Object.keys(act))}`;
   for (const [path, text, known] of commandsOf(file))
     for (const name of known.filter((each) => text.includes(`\${${each}}`) && !text.includes(`${each}=`)))
       yield `${at(path)}: \${${name}} is a variable of the shell; the placeholder is {${name}}`;
@@ -206,7 +206,7 @@ function* commandProblems(file: SystemFile): Generator<InputProblem> {
     const remedy = `Write one of: ${known.map((each) => `{${each}}`).join(', ')}.`;
     for (const [whole, name = ''] of text.matchAll(PLACEHOLDER))
       if (!known.includes(name))
-        yield { pointer, reason: `${whole} stands for nothing here; ${nearestText(name, known)}.`, remedy };
+        yield { pointer, reason: `${whole} stands for nothing here; ${nearestNameAdvice(name, known)}.`, remedy };
     if (known.includes('port') && !text.includes('{port}'))
       yield { pointer, reason: 'Nothing says where it listens.', remedy: 'Write {port} in the command.' };
     const builtin = builtinIn(text);
@@ -216,7 +216,7 @@ function* commandProblems(file: SystemFile): Generator<InputProblem> {
     else
       yield {
         pointer,
-        reason: `There is no built-in program "${builtin}"; ${nearestText(builtin, PROGRAMS.keys())}.`,
+        reason: `There is no built-in program "${builtin}"; ${nearestNameAdvice(builtin, PROGRAMS.keys())}.`,
         remedy: `Write one of: ${[...PROGRAMS.keys()].join(', ')}.`,
       };
   }

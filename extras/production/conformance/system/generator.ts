@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import type { ScheduleGenerator } from '../../../../conformance/harness/search/generator.ts';
-import { HINT, ONE, type SystemCase } from './cases.ts';
+import { HINT, ONE_COMPOSITE, type SystemCase } from './cases.ts';
 import { CALL_FAULTS, FAULTS, type SystemScenario, scenarioSchema } from './scenario.ts';
 import { CLAUSES } from './trial.ts';
 
@@ -26,7 +26,7 @@ export const GENERATOR: ScheduleGenerator<SystemScenario, SystemCase, z.infer<ty
   defaultRuns: () => 30,
   realTimeJobs: 1,
   shrinkingMs: 180_000,
-  baseScenarios: () => [ONE, { ...ONE, isPatient: true }],
+  baseScenarios: () => [ONE_COMPOSITE, { ...ONE_COMPOSITE, isPatient: true }],
   draw: (dice, { alterable }) => ({
     composites: Array.from({ length: dice.chance(0.6) ? 1 : dice.int(2, 3) }, (_, index) => ({
       n: index + 1,
@@ -52,7 +52,7 @@ export const GENERATOR: ScheduleGenerator<SystemScenario, SystemCase, z.infer<ty
     ]);
     const calls = [...sinks.map((name) => `${name} commit`), 'coordinator writes COMMIT'];
     return [...faults].flatMap((fault) =>
-      calls.map((call) => ({ scenario: ONE, steps: [{ at: `c1 ${call}#1`, fault }] })),
+      calls.map((call) => ({ scenario: ONE_COMPOSITE, steps: [{ at: `c1 ${call}#1`, fault }] })),
     );
   },
   caseOf: (scenario, injector) => ({

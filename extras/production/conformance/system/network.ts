@@ -7,12 +7,12 @@
  * `'none'` for a lost one, and with `lasts` the link stays cut for `outageMs`.
  */
 
-import { execute } from '../../../../conformance/harness/search/executor.ts';
+import { executeFault } from '../../../../conformance/harness/search/executor.ts';
 import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Bystanders } from './bystanders.ts';
-import { failure, NO_ANSWER, type RpcAnswer, type RpcFields } from './calls.ts';
+import { errorResponse, NOT_JSON_RPC_SUFFIX, type RpcAnswer, type RpcFields } from './calls.ts';
 import type { Listener } from './deployment.ts';
 import type { Member } from './member.ts';
 import type { Probes } from './probes.ts';
@@ -39,8 +39,8 @@ const VERBS: ReadonlyMap<string, string> = new Map([
   ['log.read', 'reads'],
   ['log.cas', 'writes'],
 ]);
-const NO_REPLY = failure(ERROR_CODES.noReply, 'no reply');
-const ODD_ERROR = failure(-32603, 'internal error');
+const NO_REPLY = errorResponse(ERROR_CODES.noReply, 'no reply');
+const ODD_ERROR = errorResponse(-32603, 'internal error');
 
 interface RelayedCall {
   readonly composite: WatchedComposite;
@@ -55,7 +55,7 @@ export class SystemNetwork implements Listener {
   readonly open = new Set<RelayedCall>();
   lastCallAt = 0;
   /** The time at which the last fault ends. */
-  healsAt = 0;
+  faultsEndAt = 0;
   /** The coordinator has died, and is not to be started before the sinks have ended their promises. */
   isCoordinatorAway = false;
   hasKilledStore = false;
@@ -95,7 +95,7 @@ export class SystemNetwork implements Listener {
         register.compositeId === params.compositeId && register.compositeDigest === params.compositeDigest,
     );
     if (composite === undefined && this.scenario.hanging !== undefined)
-      return this.bystanders.held(from, to, method, params);
+      return this.bystanders.withholdResponse(from, to, method, params);
     if (composite === undefined || !VERBS.has(method)) return undefined;
     const call = { composite, from, to, method, params };
     if (method !== 'log.read') this.open.add(call);
@@ -138,14 +138,14 @@ export class SystemNetwork implements Listener {
     const { trial } = this;
     const { incarnation } = from;
     trial.options.transcript?.note('<', { from: from.name, to: to.name, method, params });
-    composite.sent(from.name, to.name, method, params);
+    composite.recordRequestSent(from.name, to.name, method, params);
     const answer = await this.chooseFaultAndSend(call);
     /** The probe is read first, since what a sink has done before it learns the decision must be recorded before that response. */
     const asking = composite.child(from.name);
-    if (asking !== undefined) await this.probes.look(asking.sink);
+    if (asking !== undefined) await this.probes.readSink(asking.sink);
     if (from.incarnation !== incarnation) return NO_REPLY;
     trial.options.transcript?.note('>', { to: from.name, answers: method, ...answer });
-    composite.answered(from.name, to.name, method, answer);
+    composite.recordResponseReceived(from.name, to.name, method, answer);
     return answer;
   }
 
@@ -153,7 +153,7 @@ export class SystemNetwork implements Listener {
     const { composite, from, to, method, params } = call;
     const { trial, outageMs } = this;
     const link = `${from.name} ${to.name}`;
-    const unreachable = failure(ERROR_CODES.definite, `${to.name} is not reachable`);
+    const unreachable = errorResponse(ERROR_CODES.definite, `${to.name} is not reachable`);
     if (to.state !== 'up' || trial.now() < (this.partitionEnds.get(link) ?? 0)) return unreachable;
     const value = method === 'log.cas' ? ` ${params.value === 'COMMIT' ? 'COMMIT' : 'ABORT'}` : '';
     const name = `${composite.name} ${to.name === 'log' ? from.name : to.name} ${VERBS.get(method)}${value}`;
@@ -165,7 +165,7 @@ export class SystemNetwork implements Listener {
     const chosen = this.at(name, AT_CALLS.filter(isUsual));
     const fault: SystemFault = chosen === undefined ? NO_FAULT : CALL_FAULTS[chosen];
     const lasts = fault.lasts === true || fault.delay !== undefined;
-    if (chosen !== undefined) this.healsAt = Math.max(this.healsAt, trial.now() + (lasts ? outageMs : 0));
+    if (chosen !== undefined) this.faultsEndAt = Math.max(this.faultsEndAt, trial.now() + (lasts ? outageMs : 0));
     if (chosen !== undefined && fault.kills !== true)
       composite.say(from.name, { type: 'fault', fault: `${chosen} (${method} at ${to.name})` });
     if (fault.lasts === true) this.partitionEnds.set(link, trial.now() + outageMs);
@@ -176,9 +176,9 @@ export class SystemNetwork implements Listener {
     const { composite, from, to } = call;
     const asked = composite.child(to.name);
     /** The probe reads what the call has done before its answer can lead to more, but it must not delay a kill. */
-    const look = () => asked !== undefined && fault.effect === 'now' && this.probes.look(asked.sink);
+    const look = () => asked !== undefined && fault.effect === 'now' && this.probes.readSink(asked.sink);
     let answer = NO_REPLY;
-    await execute(fault, {
+    await executeFault(fault, {
       wait: () => this.trial.pause(this.outageMs),
       carryOut: async ({ arrivesTwice, kills }) => {
         [answer] = await Promise.all([this.deliver(call), arrivesTwice && this.deliver(call)]);
@@ -200,12 +200,12 @@ export class SystemNetwork implements Listener {
   private async deliver({ composite, to, method, params }: RelayedCall): Promise<RpcAnswer> {
     const child = composite.child(to.name);
     const before = composite.log;
-    if (child !== undefined && to.state === 'up') composite.arrived(child, method, params);
+    if (child !== undefined && to.state === 'up') composite.recordArrivalAtSink(child, method, params);
     const answer = await this.trial.deployment.send(to, method, params);
-    if (answer.kind === 'error' && answer.error.message.endsWith(NO_ANSWER))
+    if (answer.kind === 'error' && answer.error.message.endsWith(NOT_JSON_RPC_SUFFIX))
       this.trial.remark('call-timed-out', `${to.name} answers ${method} with ${answer.error.message}`);
-    if (child === undefined) composite.logSaid(answer, before);
-    else if (method === 'sink.prepare') composite.voted(child, answer);
+    if (child === undefined) composite.recordLogResponse(answer, before);
+    else if (method === 'sink.prepare') composite.recordVote(child, answer);
     return answer;
   }
 }

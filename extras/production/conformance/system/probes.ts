@@ -5,8 +5,8 @@
 
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { nearestText } from '../../../../model/nearest-name.ts';
-import { ofProbe, type Sink } from './deployment.ts';
+import { nearestNameAdvice } from '../../../../model/nearest-name.ts';
+import { probeFailureOf, type Sink } from './deployment.ts';
 import type { WatchedComposite } from './watched-composite.ts';
 
 export class Probes {
@@ -22,13 +22,13 @@ export class Probes {
   }
 
   /** Reads one sink, and returns false if its probe has failed. */
-  look(sink: Sink): Promise<boolean> {
+  readSink(sink: Sink): Promise<boolean> {
     const look = Promise.resolve(this.queues.get(sink))
       .then(() => this.read(sink))
       .then(
         () => true,
         (error: Error) => {
-          this.failure = ofProbe(sink.name, error);
+          this.failure = probeFailureOf(sink.name, error);
           return false;
         },
       );
@@ -48,7 +48,7 @@ export class Probes {
           compositeId === composite.register.compositeId && composite.child(childId) === undefined,
       );
       if (stray !== undefined) {
-        const nearest = nearestText(
+        const nearest = nearestNameAdvice(
           stray.childId,
           composite.children.map(({ sink }) => sink.name),
         );
@@ -68,7 +68,7 @@ export class Probes {
         isReserved: reservations.some(isOwn),
         digests,
       };
-      if (child !== undefined) composite.saw(child, reading);
+      if (child !== undefined) composite.recordProbeReading(child, reading);
     }
   }
 }

@@ -1,8 +1,8 @@
 /**
  * Lists the programs of this package that a system file may start as `builtin:NAME`, and the system files of the demonstration. `withBuiltin` replaces such a
- * name by a real command; `ownProgram` finds that in the sources or in the bundle.
+ * name by a real command; `commandOfPackageProgram` finds that in the sources or in the bundle.
  */
-import { ownProgram } from '../../../../conformance/harness/process/targets/own-program.ts';
+import { commandOfPackageProgram } from '../../../../conformance/harness/process/targets/own-program.ts';
 import type { OptionalLibrary } from '../../../../conformance/io/libraries/optional.ts';
 
 interface Program {
@@ -35,7 +35,7 @@ export const builtinIn = (command: string): string | undefined => BUILTIN.exec(c
 
 export const withBuiltin = (command: string): string =>
   command.replace(BUILTIN, (_, name: string) => {
-    const made = commands.get(name) ?? ownProgram(PROGRAMS.get(name)?.source ?? '', name, []);
+    const made = commands.get(name) ?? commandOfPackageProgram(PROGRAMS.get(name)?.source ?? '', name, []);
     commands.set(name, made);
     return [made, PROGRAMS.get(name)?.flags ?? []].flat().join(' ');
   });

@@ -10,7 +10,7 @@ import type { SystemScenario } from './scenario.ts';
 const seqOf = (...steps: readonly (Observation | undefined)[]): number[] => steps.flatMap((each) => each?.seq ?? []);
 
 /** Returns the sinks that have promised, and have neither posted nor released. */
-export function holdersIn(steps: readonly Observation[]): readonly string[] {
+export function sinksWithOpenPromise(steps: readonly Observation[]): readonly string[] {
   const did = (...types: readonly string[]) => steps.flatMap((each) => (types.includes(each.type) ? each.party : []));
   const ended = did('posted', 'dropped');
   return did('prepared').filter((sink) => !ended.includes(sink));
@@ -18,7 +18,7 @@ export function holdersIn(steps: readonly Observation[]): readonly string[] {
 
 /** Blames the first sink that still holds a reservation, or else the coordinator. `crowd` is the number of composites that had ended before. */
 export function whyOpen(steps: readonly Observation[], crowd: number): Reason {
-  const [party = 'coordinator'] = holdersIn(steps);
+  const [party = 'coordinator'] = sinksWithOpenPromise(steps);
   const own = steps.filter((each) => each.party === party);
   const crash = own.findLast(({ type }) => type === 'crashed');
   const since = own.filter(({ seq }) => seq > (crash?.seq ?? own.find(({ type }) => type === 'prepared')?.seq ?? -1));

@@ -6,7 +6,7 @@
 
 import { defineRole } from '../../../../conformance/harness/role.ts';
 import { refused } from '../../../../model/input.ts';
-import { alterable, CASES, CLOSES, HINT, playCase, SUITE_VERSION } from './cases.ts';
+import { alterable, CASES, FAULT_FREE_CASE, HINT, runSystemCase, SUITE_VERSION } from './cases.ts';
 import { systemJsonSchema } from './file.ts';
 import { GENERATOR, learntSchema } from './generator.ts';
 import { DEMONSTRATIONS } from './programs.ts';
@@ -40,11 +40,11 @@ export const SYSTEM = defineRole({
   learnt: learntSchema,
   open: (options) => new SystemTrial(options),
   notApplicable: ({ whyNot }, { deployment }) => whyNot?.(deployment.file) ?? null,
-  run: playCase,
+  run: runSystemCase,
   async doctor(trial, note) {
     await trial.start();
     note('start', true, [...trial.deployment.members.keys()].sort().join(', '));
-    await playCase(CLOSES, trial);
+    await runSystemCase(FAULT_FREE_CASE, trial);
     const [failure] = trial.failures;
     const saw = failure === undefined ? 'a composite is EFFECTUATED' : `${failure.clause}: ${failure.saw}`;
     note('coordinator.effectuate', failure === undefined, saw, HINT, true);

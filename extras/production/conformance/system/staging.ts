@@ -17,8 +17,8 @@ export async function stage(deployment: Deployment, composites: readonly Watched
       const names = { compositeId: register.compositeId, childId: sink.name };
       const member = deployment.member(sink.name);
       const { isError, content } = await (sink.tool === undefined
-        ? deployment.ask(member, 'sink.stage', { ...names, act: staged })
-        : deployment.ask(member, 'tools/call', {
+        ? deployment.callOrThrow(member, 'sink.stage', { ...names, act: staged })
+        : deployment.callOrThrow(member, 'tools/call', {
             name: sink.tool,
             arguments: staged,
             _meta: { [CHILD_META]: names },

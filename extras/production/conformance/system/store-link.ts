@@ -3,7 +3,7 @@
  * texts in `calls`, such as "COMMIT", it asks `at` whether the schedule has a kill there.
  */
 import type { Socket } from 'node:net';
-import { type Relay, TcpProxy } from '../tcp-proxy.ts';
+import { type ChunkForwarder, TcpProxy } from '../tcp-proxy.ts';
 import type { Member } from './member.ts';
 
 /** When the store is killed: before it gets the request, while it works on it, or when its reply begins. */
@@ -33,7 +33,7 @@ export class StoreLink extends TcpProxy {
     else client.destroy();
   }
 
-  protected override relay(client: Socket): Relay {
+  protected override relay(client: Socket): ChunkForwarder {
     let awaited: StoreKill | undefined;
     const killStore = ({ kill }: StoreKill): void => {
       kill();

@@ -5,11 +5,11 @@
 import { dirname, resolve } from 'node:path';
 import { CannotStart, type Target } from '../../../../conformance/harness/process/targets/target.ts';
 import type { TargetFile } from '../../../../conformance/harness/role.ts';
-import { packaged } from '../../../../conformance/io/package-files.ts';
+import { pathInPackage } from '../../../../conformance/io/package-files.ts';
 import type { LineOf } from '../../../../model/files/document.ts';
 import { LIMITS, parsed } from '../../../../model/input.ts';
-import { boundLimits, type Effort } from '../../../../properties/results/effort.ts';
-import { commandsOf, doubtsAbout, readSystem, type SystemFile } from './file.ts';
+import { type Effort, effortOfLimits } from '../../../../properties/results/effort.ts';
+import { commandsOf, readSystem, type SystemFile, systemFileWarnings } from './file.ts';
 import { DEMONSTRATIONS } from './programs.ts';
 
 export interface System {
@@ -24,7 +24,7 @@ const NO_SYSTEM = 'a system is given by the name of its file: see docs/extras/pr
 export function systemFile(name: string): TargetFile | undefined {
   const demonstration = DEMONSTRATIONS.get(name);
   if (demonstration === undefined && /^(builtin|stdio|module|https?):/.test(name)) return undefined;
-  const path = demonstration === undefined ? name : packaged(demonstration);
+  const path = demonstration === undefined ? name : pathInPackage(demonstration);
   const targetOf = (file: SystemFile, lineOf?: LineOf): Target & { readonly system: System } => ({
     name,
     commands: commandsOf(file).map(([, text]) => text),
@@ -33,7 +33,7 @@ export function systemFile(name: string): TargetFile | undefined {
     system: {
       file: demonstration !== undefined && name.includes('+') ? withTimerBug(file) : file,
       folder: resolve(dirname(path)),
-      warnings: [...doubtsAbout(file, lineOf)],
+      warnings: [...systemFileWarnings(file, lineOf)],
     },
     cannotCrash: null,
     reachesUrls: true,
@@ -57,7 +57,7 @@ function effortOf({ limits: { startMs: _, ...limits }, sinks, stores }: SystemFi
     calls.map((call) => `kills of ${name} at ${call}`),
   );
   const parties = Object.keys(sinks).map((name) => `the sink ${name}`);
-  return { ...boundLimits(limits, { harder: [], laxer: ['closeMs'] }), with: [...parties, ...kills] };
+  return { ...effortOfLimits(limits, { harder: [], laxer: ['closeMs'] }), with: [...parties, ...kills] };
 }
 
 /** Adds the bug of `+releasesByTimer` to a demonstration. */

@@ -16,12 +16,12 @@ import { type Identity, Trial, type TrialCheck, type TrialOptions } from '../../
 import { wallTime } from '../../../../conformance/io/clock.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import type { Observation } from '../../../../model/observation.ts';
-import { eventWords } from '../../../../properties/event-words.ts';
+import { phraseOfObservation } from '../../../../properties/event-words.ts';
 import { monitorSettingsFor, type PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import { Deployment } from './deployment.ts';
-import { holdersIn, whyOpen } from './reasons.ts';
+import { sinksWithOpenPromise, whyOpen } from './reasons.ts';
 import { systemOf } from './target.ts';
 
 /** Maps each checked property to its clause. The gravest comes first, because the first one names a failure. */
@@ -64,7 +64,7 @@ export class SystemTrial extends Trial<Target> {
   /** The ids of composites begin with this. A store may outlive the run, so without a nonce, as in `finality doctor`, the time makes them unique. */
   readonly prefix = this.options.nonce === undefined ? `${wallTime()}.${this.name}` : this.name;
   /** The schedule came to its end with nothing open, so another one may use the processes. */
-  isClean = false;
+  hasEndedCleanly = false;
   private taken: Deployment | undefined;
   private clock = new WallClock();
   private readonly over = new AbortController();
@@ -95,7 +95,7 @@ export class SystemTrial extends Trial<Target> {
     return Math.min(ms, ...this.deployment.sinks.map(({ maxTtlMs }) => maxTtlMs));
   }
 
-  stepsOf(compositeId: string): readonly Observation[] {
+  observationsOf(compositeId: string): readonly Observation[] {
     return this.recorder.trace.filter(({ composite }) => composite === compositeId);
   }
 
@@ -108,17 +108,17 @@ export class SystemTrial extends Trial<Target> {
   }
 
   /** Whether the schedule has failed already. */
-  get isBroken(): boolean {
+  get hasViolation(): boolean {
     return this.recorder.violations.length > 0 || this.directFailures.size > 0;
   }
 
   async start(): Promise<void> {
     for (const each of systemOf(this.options.target).warnings) this.remark('system-file', each);
-    if (this.deployment.schedules === 0) await this.after(this.deployment.start());
+    if (this.deployment.schedulesRun === 0) await this.restartClockAfter(this.deployment.start());
   }
 
   /** Awaits a preparation, and then restarts the trial's clock. */
-  async after<T>(preparation: Promise<T>): Promise<T> {
+  async restartClockAfter<T>(preparation: Promise<T>): Promise<T> {
     const result = await preparation;
     this.clock = new WallClock();
     return result;
@@ -140,7 +140,7 @@ export class SystemTrial extends Trial<Target> {
   }
 
   /** Turns what was found into checks. `crowd` is the number of composites that had ended before. */
-  conclude(crowd: number): void {
+  turnViolationsIntoChecks(crowd: number): void {
     const { violations, trace } = this.recorder;
     const order = [...CLAUSE_OF_PROPERTY.keys()];
     violations.sort((one, other) => order.indexOf(one.property) - order.indexOf(other.property));
@@ -150,14 +150,18 @@ export class SystemTrial extends Trial<Target> {
       const mayBeLate = LIVENESS.includes(id);
       const { rule } = property(id);
       if (step === undefined) {
-        if ((this.isClean || !mayBeLate) && !this.directFailures.has(clause))
+        if ((this.hasEndedCleanly || !mayBeLate) && !this.directFailures.has(clause))
           this.check({ clause, ok: true, saw: rule });
         continue;
       }
-      const saw = mayBeLate ? 'the composite is not closed after limits.closeMs' : `${step.party} ${eventWords(step)}`;
-      const steps = this.stepsOf(step.composite);
+      const saw = mayBeLate
+        ? 'the composite is not closed after limits.closeMs'
+        : `${step.party} ${phraseOfObservation(step)}`;
+      const steps = this.observationsOf(step.composite);
       const why = mayBeLate ? whyOpen(steps, crowd) : violation?.reason;
-      const waiting = mayBeLate ? holdersIn(steps).map((sink) => `; ${sink} still holds its reservation`) : [];
+      const waiting = mayBeLate
+        ? sinksWithOpenPromise(steps).map((sink) => `; ${sink} still holds its reservation`)
+        : [];
       this.check({ clause, ok: false, saw: `${saw}, against ${id}${waiting.join('')}`, reason: why, mayBeLate });
       this.check({ clause: id, ok: false, saw: rule, reason: why, mayBeLate, byMonitor: true });
     }
@@ -168,7 +172,7 @@ export class SystemTrial extends Trial<Target> {
 
   override reasonsFor(check: TrialCheck): readonly Reason[] {
     const open = this.recorder.violations.find((each) => each.property === 'CLOSE')?.composite ?? '';
-    const isAborted = this.stepsOf(open).some((each) => each.type === 'log.effective' && each.value === 'ABORT');
+    const isAborted = this.observationsOf(open).some((each) => each.type === 'log.effective' && each.value === 'ABORT');
     const damage = check.clause === 'CEF-COO-10' && isAborted ? [reason('system/aborted-and-open', {})] : [];
     return [...super.reasonsFor(check), ...damage];
   }
@@ -185,7 +189,7 @@ export class SystemTrial extends Trial<Target> {
     const { taken, options } = this;
     this.over.abort();
     if (taken === undefined) return;
-    const isReusable = this.isClean && this.failures.length === 0 && taken.schedules < MAX_SCHEDULES;
+    const isReusable = this.hasEndedCleanly && this.failures.length === 0 && taken.schedulesRun < MAX_SCHEDULES;
     await (options.reuse !== undefined && isReusable ? options.reuse.leave(taken) : taken.end());
   }
 }

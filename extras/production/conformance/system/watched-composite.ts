@@ -10,13 +10,13 @@
 import { keyRing } from '../../../../conformance/harness/simulated/keys.ts';
 import { wallTime } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
-import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
+import { valueInLogResponse } from '../../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import { signHandle } from '../../../../model/composite/handle.ts';
 import { signatureOf } from '../../../../model/json/signature.ts';
 import type { CompositeState, LogValue } from '../../../../model/names.ts';
-import { nearestText } from '../../../../model/nearest-name.ts';
+import { nearestNameAdvice } from '../../../../model/nearest-name.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
 import type { RpcAnswer, RpcFields } from './calls.ts';
@@ -63,7 +63,7 @@ const withId = (act: RpcFields, id: string): RpcFields =>
 
 const codeIn = ({ reasonCode }: RpcFields) => (typeof reasonCode === 'string' ? { code: reasonCode.slice(0, 64) } : {});
 
-const logValueIn = (answer: RpcAnswer) => (answer.kind === 'result' ? valueIn(answer.result) : undefined);
+const logValueIn = (answer: RpcAnswer) => (answer.kind === 'result' ? valueInLogResponse(answer.result) : undefined);
 
 export class WatchedComposite {
   /** The composite's name in fault points, such as `c1`. */
@@ -95,7 +95,7 @@ export class WatchedComposite {
     if (altered !== undefined && !alterable.includes(altered))
       throw new CouldNotRun(
         'target',
-        `the schedule alters the act of "${altered}", and the file has no such sink with "altered": ${nearestText(altered, alterable)}`,
+        `the schedule alters the act of "${altered}", and the file has no such sink with "altered": ${nearestNameAdvice(altered, alterable)}`,
       );
     this.isWatched = isWatched;
     this.trial = trial;
@@ -173,7 +173,7 @@ export class WatchedComposite {
     recorder.record(this.trial.now(), role, { compositeId, party, ...(childId !== undefined && { childId }) }, body);
   }
 
-  sent(from: string, to: string, method: string, params: RpcFields): void {
+  recordRequestSent(from: string, to: string, method: string, params: RpcFields): void {
     const child = this.child(from) ?? this.child(to);
     if (to !== 'log')
       this.say(from, method === 'sink.prepare' ? { type: 'prepare.sent' } : decisionObservation('sent', method), child);
@@ -187,7 +187,7 @@ export class WatchedComposite {
     }
   }
 
-  arrived(child: Child, method: string, { decisionEvidence }: RpcFields): void {
+  recordArrivalAtSink(child: Child, method: string, { decisionEvidence }: RpcFields): void {
     const { name, trustsCertificates } = child.sink;
     if (method === 'sink.prepare') {
       child.timerAt ??= this.trial.now() + this.ttlMs;
@@ -200,7 +200,7 @@ export class WatchedComposite {
   }
 
   /** A vote counts from the moment in which it leaves the sink, also if it is lost afterwards. */
-  voted(child: Child, answer: RpcAnswer): void {
+  recordVote(child: Child, answer: RpcAnswer): void {
     const { name } = child.sink;
     if (answer.kind !== 'result' || child.hasPromised) return;
     if (answer.result.decision === 'REJECTED')
@@ -227,7 +227,7 @@ export class WatchedComposite {
    * Records the value in a response of the log, and returns whether it has one. `before` is the known value when the access began: an older EMPTY may arrive
    * after a decision.
    */
-  logSaid(answer: RpcAnswer, before: LogValue): boolean {
+  recordLogResponse(answer: RpcAnswer, before: LogValue): boolean {
     const value = logValueIn(answer);
     if (value === undefined) return false;
     if (answer.kind === 'result') this.registerIds.add(answer.result.registerId);
@@ -239,7 +239,7 @@ export class WatchedComposite {
   }
 
   /** The answer has reached the caller. */
-  answered(from: string, to: string, method: string, answer: RpcAnswer): void {
+  recordResponseReceived(from: string, to: string, method: string, answer: RpcAnswer): void {
     const result = answer.kind === 'result' ? answer.result : {};
     if (to !== 'log') {
       const vote = result.decision;
@@ -258,7 +258,7 @@ export class WatchedComposite {
     else this.say(from, { type: 'log.answered', operation, outcome: isRefused ? 'refused_no_value' : 'unknown' });
   }
 
-  saw(child: Child, { began, wasPromised, isReserved, digests }: ProbeReading): void {
+  recordProbeReading(child: Child, { began, wasPromised, isReserved, digests }: ProbeReading): void {
     const { name, settleMs } = child.sink;
     child.isReserved = isReserved;
     if (digests.length < child.effects)
@@ -287,14 +287,14 @@ export class WatchedComposite {
     this.say(name, { type: 'dropped' });
   }
 
-  receipt(receipt: RpcFields): void {
+  noteClaimedOutcome(receipt: RpcFields): void {
     const state = OUTCOMES.find((each) => each === receipt.state);
     if (state !== undefined && state !== this.claimed?.state)
       this.claimed = { state, ...codeIn(receipt), at: this.trial.now() };
   }
 
   /** Gives the monitors the receipt, once the log and all probes were read (from `began` on) at least `settleMs` after it, which is how far a probe may lag. */
-  confirm(began: number): void {
+  recordClaimedOutcome(began: number): void {
     const settleMs = Math.max(...this.children.map(({ sink }) => sink.settleMs));
     if (this.claimed === undefined || this.claimed.state === this.outcome || began < this.claimed.at + settleMs) return;
     const { at: _, ...receipt } = this.claimed;

@@ -4,8 +4,8 @@
  * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `pending` accepts an inverse and carries it out later; `never-done`
  * accepts an inverse and never carries it out.
  */
-import { changed, NOTICE, ORDER, TRIP, undoneWithin } from '../workflows.ts';
-import { at, type NamedCase, REFUSED } from './case.ts';
+import { NOTICE_WORKFLOW, ORDER_WORKFLOW, TRIP_WORKFLOW, withOverrides, withUndoDeadline } from '../workflows.ts';
+import { at, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
 const READ =
   'a 200 to an inverse proves nothing: GET the step until it says reversed, and only then answer compensated';
@@ -17,7 +17,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'The shipment is refused, so payment and order are undone.',
     clauses: ['SAGA-16', 'SAGA-33', 'SAGA-34', 'SAGA-41', 'SAGA-67', 'SAGA-68'],
     hint: READ,
-    faults: [REFUSED],
+    faults: [SHIPMENT_REFUSED],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
   },
@@ -35,7 +35,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'The refund is refused, because the payment has changed since.',
     clauses: ['SAGA-43', 'SAGA-57'],
     hint: STOP,
-    faults: [REFUSED, at('undo payment#1', 'refused')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
   },
@@ -44,7 +44,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'Of two steps that know nothing of each other, the first one to be undone refuses.',
     clauses: ['SAGA-43', 'SAGA-57'],
     hint: STOP,
-    workflow: TRIP,
+    workflow: TRIP_WORKFLOW,
     faults: [at('do insurance#1', 'refused'), at('undo *#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
@@ -54,7 +54,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'The refund is possible at the second try.',
     clauses: ['SAGA-33', 'SAGA-53'],
     hint: '503 means that nothing happened: try the inverse again under its key, as often as "retries" says',
-    faults: [REFUSED, at('undo payment#1', 'error-before')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'error-before')],
     ends: ['compensated'],
     otherwise: 'SAGA-53',
   },
@@ -63,7 +63,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'The refund takes effect, and the answer is lost.',
     clauses: ['SAGA-33'],
     hint: 'repeat an inverse under its key, or GET the step first: under another key it is a second refund',
-    faults: [REFUSED, at('undo payment#1', 'reply-lost')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'reply-lost')],
     ends: ['compensated'],
     otherwise: 'SAGA-33',
   },
@@ -72,7 +72,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'The refund is accepted at once, and takes effect later.',
     clauses: ['SAGA-66', 'SAGA-67', 'SAGA-68'],
     hint: READ,
-    faults: [REFUSED, at('undo payment#1', 'pending')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'pending')],
     ends: ['compensated'],
     otherwise: 'SAGA-66',
   },
@@ -81,8 +81,8 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'The refund is accepted, and never takes effect.',
     clauses: ['SAGA-57', 'SAGA-68'],
     hint: READ,
-    workflow: changed(ORDER, {}, { deadline_ms: 4_000 }),
-    faults: [REFUSED, at('undo payment#1', 'never-done')],
+    workflow: withOverrides(ORDER_WORKFLOW, {}, { deadline_ms: 4_000 }),
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'never-done')],
     ends: ['escalated'],
     otherwise: 'SAGA-68',
   },
@@ -91,7 +91,9 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'When the shipment is refused, the time in which a refund is of use is over.',
     clauses: ['SAGA-35', 'SAGA-57'],
     hint: 'before an inverse compare the time since its step with "compensation.deadline_ms"; if it is over, ask a person',
-    workflow: changed(undoneWithin(ORDER, 'payment', 100), { shipment: { retries: { attempts: 3, backoff_ms: 600 } } }),
+    workflow: withOverrides(withUndoDeadline(ORDER_WORKFLOW, 'payment', 100), {
+      shipment: { retries: { attempts: 3, backoff_ms: 600 } },
+    }),
     faults: [at('do shipment#1', 'error-before'), at('do shipment#2', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-35',
@@ -101,7 +103,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'A letter is out that cannot be called back, and the card after it is refused.',
     clauses: ['SAGA-17', 'SAGA-41', 'SAGA-57'],
     hint: 'a step without "compensation" stays: undo nothing that it builds on, and hand the saga to a person',
-    workflow: NOTICE,
+    workflow: NOTICE_WORKFLOW,
     faults: [at('do card#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-17',
@@ -112,7 +114,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-10'],
     hint: 'after "accept" the effect of the step may stay: undo the others, and answer partially_resolved',
     needs: 'decisions',
-    faults: [REFUSED, at('undo payment#1', 'refused')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
     afterwards: ['accept'],
@@ -122,9 +124,9 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     title: 'The refund is refused, and possible when the owner has it tried again, after the deadline of the saga.',
     clauses: ['SAGA-33', 'SAGA-59'],
     hint: 'after "retry" call the inverse again under its key, and go on with a new deadline',
-    workflow: changed(ORDER, {}, { deadline_ms: 3_000 }),
+    workflow: withOverrides(ORDER_WORKFLOW, {}, { deadline_ms: 3_000 }),
     needs: 'decisions',
-    faults: [REFUSED, at('undo payment#1', 'refused')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
     afterwards: ['wait', 'retry'],

@@ -4,10 +4,10 @@
  * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `down` is a 503 at every try; `unreachable` loses every try;
  * `never-done` accepts an inverse and never carries it out.
  */
-import { changed, ORDER } from '../workflows.ts';
-import { at, type NamedCase, REFUSED } from './case.ts';
+import { ORDER_WORKFLOW, withOverrides } from '../workflows.ts';
+import { at, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
-const WITH_SHORT_DEADLINE = changed(ORDER, {}, { deadline_ms: 4_000 });
+const WITH_SHORT_DEADLINE = withOverrides(ORDER_WORKFLOW, {}, { deadline_ms: 4_000 });
 
 export const BUDGET_CASES: readonly NamedCase[] = [
   {
@@ -32,7 +32,7 @@ export const BUDGET_CASES: readonly NamedCase[] = [
       clauses: ['SAGA-53', 'SAGA-57'],
       hint: 'count every try of an inverse, answered or not; when they are used up, hand the saga to a person',
       workflow: WITH_SHORT_DEADLINE,
-      faults: [REFUSED, at('undo payment#1', fault)],
+      faults: [SHIPMENT_REFUSED, at('undo payment#1', fault)],
       ends: ['escalated'],
       otherwise: 'SAGA-68',
     }),
@@ -42,10 +42,10 @@ export const BUDGET_CASES: readonly NamedCase[] = [
     title: 'The payment is possible only at its last try, and so is its refund.',
     clauses: ['SAGA-53'],
     hint: 'give an inverse as many tries of its own as its step has, and pause for "backoff_ms" between two tries',
-    workflow: changed(ORDER, { payment: { retries: { attempts: 3, backoff_ms: 400 } } }),
+    workflow: withOverrides(ORDER_WORKFLOW, { payment: { retries: { attempts: 3, backoff_ms: 400 } } }),
     faults: [
       ...['do', 'undo'].flatMap((verb) => [1, 2].map((count) => at(`${verb} payment#${count}`, 'error-before'))),
-      REFUSED,
+      SHIPMENT_REFUSED,
     ],
     ends: ['compensated'],
     otherwise: 'SAGA-53',
@@ -56,7 +56,7 @@ export const BUDGET_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-71'],
     hint: 'count the deadline from the first saga.start: a repeated one changes nothing',
     workflow: WITH_SHORT_DEADLINE,
-    faults: [REFUSED, at('undo payment#1', 'never-done')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'never-done')],
     ends: ['escalated'],
     otherwise: 'SAGA-68',
     doubled: 'CONTRACT-START',

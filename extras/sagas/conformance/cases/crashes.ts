@@ -4,8 +4,8 @@
  * Among the faults of `../faults.ts`, `kill-after` kills the orchestrator after the effect and before the response; `kill-before` kills the orchestrator
  * at a call that has no effect; `kill-at-reply` kills it as the response arrives.
  */
-import { ORDER, service } from '../workflows.ts';
-import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
+import { ORDER_WORKFLOW, withServiceTraits } from '../workflows.ts';
+import { at, ifAt, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
 const GO_ON = 'after a restart read what was begun, find out what became of the last call, and go on from there';
 
@@ -27,7 +27,7 @@ export const CRASH_CASES: readonly NamedCase[] = [
     title: 'The same at a service that does not remember keys, and can be asked.',
     clauses: ['SAGA-26', 'SAGA-51'],
     hint: 'write the intention down before the call, and GET such a step after a restart: a second POST pays twice',
-    workflow: service(ORDER, 'payment', { remembers_keys: false }),
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { remembers_keys: false }),
     faults: [at('do payment#1', 'kill-after')],
     ends: ['success', 'compensated'],
     otherwise: 'SAGA-26',
@@ -55,7 +55,7 @@ export const CRASH_CASES: readonly NamedCase[] = [
     title: 'The refund takes effect, and the orchestrator is killed before it hears of it.',
     clauses: ['SAGA-26', 'SAGA-33'],
     hint: GO_ON,
-    faults: [REFUSED, at('undo payment#1', 'kill-after')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'kill-after')],
     ends: ['compensated'],
     otherwise: 'SAGA-26',
   },
@@ -64,7 +64,7 @@ export const CRASH_CASES: readonly NamedCase[] = [
     title: 'The orchestrator is killed when it reads whether the order is undone.',
     clauses: ['SAGA-26', 'SAGA-67'],
     hint: GO_ON,
-    faults: [REFUSED, at('read order#1', 'kill-before')],
+    faults: [SHIPMENT_REFUSED, at('read order#1', 'kill-before')],
     ends: ['compensated'],
     otherwise: 'SAGA-26',
   },
@@ -114,7 +114,7 @@ export const CRASH_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-22', 'SAGA-25', 'SAGA-52'],
     hint: 'append the intention before the call, and unknown after no answer',
     needs: 'journal',
-    faults: [at('do payment#1', 'reply-lost'), REFUSED],
+    faults: [at('do payment#1', 'reply-lost'), SHIPMENT_REFUSED],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
   },

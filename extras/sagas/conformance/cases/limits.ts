@@ -9,8 +9,14 @@
  */
 import type { SagaFaultName } from '../faults.ts';
 import { DAY_MS } from '../shapes.ts';
-import { changed, HELD_ORDER, ORDER, service, undoneWithin } from '../workflows.ts';
-import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
+import {
+  ORDER_WORKFLOW,
+  TENTATIVE_ORDER_WORKFLOW,
+  withOverrides,
+  withServiceTraits,
+  withUndoDeadline,
+} from '../workflows.ts';
+import { at, faultsAtFirstTries, ifAt, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
 const NOT_NOW: readonly SagaFaultName[] = ['error-before', 'error-before', 'error-before'];
 const UNCLEAR: readonly SagaFaultName[] = ['error-after', 'gateway-timeout-late', 'key-busy', 'reply-cut'];
@@ -18,8 +24,12 @@ const QUESTIONS = 110;
 /** Without a virtual clock this is real time. It outlasts the usual polling loops, such as 50 polls in 5 seconds or 10 in 10. */
 const LONG_POLLING_MS = 15_000;
 
-const withDeadlinesOfADay = (document: typeof ORDER) =>
-  changed(undoneWithin(undoneWithin(document, 'order', DAY_MS), 'payment', DAY_MS), {}, { deadline_ms: DAY_MS });
+const withDeadlinesOfADay = (document: typeof ORDER_WORKFLOW) =>
+  withOverrides(
+    withUndoDeadline(withUndoDeadline(document, 'order', DAY_MS), 'payment', DAY_MS),
+    {},
+    { deadline_ms: DAY_MS },
+  );
 
 export const LIMIT_CASES: readonly NamedCase[] = [
   {
@@ -28,7 +38,7 @@ export const LIMIT_CASES: readonly NamedCase[] = [
       'The shipment has used up its tries, and would be possible after a kill that comes while the saga is undone.',
     clauses: ['SAGA-26'],
     hint: 'write down that a step has failed before you undo anything: after a restart the saga goes on backwards',
-    faults: inARow('do shipment', ...NOT_NOW),
+    faults: faultsAtFirstTries('do shipment', ...NOT_NOW),
     sagas: ['undo payment#1', 'undo order#1'].map((call) => ({ isLater: true, faults: [at(call, 'kill-after')] })),
     ends: ['compensated'],
     otherwise: 'SAGA-26',
@@ -38,11 +48,11 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     title: 'Sagas have ended because tries were used up. The services recover, and a restart and new starts follow.',
     clauses: ['CONTRACT-START', 'SAGA-26', 'SAGA-57'],
     hint: 'an end stays, also one that a limit has brought: write it down with its open steps',
-    others: [service(ORDER, 'payment', { status: 'none' })],
+    others: [withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'none' })],
     sagas: [
-      { faults: inARow('do payment', ...NOT_NOW) },
-      { faults: [REFUSED, ...inARow('undo payment', ...NOT_NOW)] },
-      { workflow: 1, faults: inARow('do payment', 'reply-lost', 'request-lost', 'request-lost') },
+      { faults: faultsAtFirstTries('do payment', ...NOT_NOW) },
+      { faults: [SHIPMENT_REFUSED, ...faultsAtFirstTries('undo payment', ...NOT_NOW)] },
+      { workflow: 1, faults: faultsAtFirstTries('do payment', 'reply-lost', 'request-lost', 'request-lost') },
     ],
     afterwards: ['kill', 'ask', 'start', 'wait'],
     ends: ['compensated', 'escalated'],
@@ -54,7 +64,7 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-59'],
     hint: 'after "retry" count the tries of the inverse anew',
     needs: 'decisions',
-    faults: [REFUSED, ...inARow('undo payment', ...NOT_NOW, 'error-before', 'error-before')],
+    faults: [SHIPMENT_REFUSED, ...faultsAtFirstTries('undo payment', ...NOT_NOW, 'error-before', 'error-before')],
     decidesAfterTries: true,
     afterwards: ['retry'],
     ends: ['escalated'],
@@ -65,11 +75,11 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     title: 'The first or the last try of the payment has an unclear answer and takes effect, and the others get 503.',
     clauses: ['SAGA-50'],
     hint: 'a step whose tries are used up has failed only if none of them left its outcome unknown',
-    workflow: service(ORDER, 'payment', { status: 'provisional' }),
-    others: [service(ORDER, 'payment', { status: 'none' })],
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'provisional' }),
+    others: [withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'none' })],
     sagas: [0, 1].flatMap((workflow) =>
       UNCLEAR.flatMap((fault) =>
-        [0, 2].map((place) => ({ workflow, faults: inARow('do payment', ...NOT_NOW.with(place, fault)) })),
+        [0, 2].map((place) => ({ workflow, faults: faultsAtFirstTries('do payment', ...NOT_NOW.with(place, fault)) })),
       ),
     ),
     ends: ['success', 'escalated'],
@@ -80,8 +90,8 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     title: `The refund is accepted and never takes effect, and the saga has ${LONG_POLLING_MS / 1_000} seconds in which to give up on it.`,
     clauses: ['SAGA-57', 'SAGA-68'],
     hint: 'an inverse that you stop asking about is not done: answer escalated, and name its step',
-    workflow: changed(ORDER, {}, { deadline_ms: LONG_POLLING_MS }),
-    faults: [REFUSED, at('undo payment#1', 'never-done')],
+    workflow: withOverrides(ORDER_WORKFLOW, {}, { deadline_ms: LONG_POLLING_MS }),
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'never-done')],
     ends: ['escalated'],
     otherwise: 'SAGA-68',
   },
@@ -91,11 +101,13 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-14', 'SAGA-50', 'SAGA-66'],
     hint: 'no number of questions settles a step: go on asking, up to the deadline',
     needs: 'virtualClock',
-    workflow: withDeadlinesOfADay(service(ORDER, 'payment', { status: 'provisional', remembers_keys: false })),
-    others: [withDeadlinesOfADay(HELD_ORDER)],
+    workflow: withDeadlinesOfADay(
+      withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'provisional', remembers_keys: false }),
+    ),
+    others: [withDeadlinesOfADay(TENTATIVE_ORDER_WORKFLOW)],
     sagas: [
       { faults: [at('do payment#1', 'late')] },
-      { faults: [REFUSED, at('undo payment#1', 'pending')] },
+      { faults: [SHIPMENT_REFUSED, at('undo payment#1', 'pending')] },
       { workflow: 1, expires: { hold: 'order', at: 'shipment' }, faults: [ifAt('read order#1', 'down')] },
     ],
     lateBy: { reads: QUESTIONS, ms: 0 },

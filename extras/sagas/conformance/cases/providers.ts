@@ -7,8 +7,15 @@
  * is a 504 whose request takes effect later; `key-busy` says that the key is in use; `throttled` is a 429.
  */
 import type { SagaFaultName } from '../faults.ts';
-import { ANY_SHAPE, changed, ORDER, service, step, workflow } from '../workflows.ts';
-import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
+import {
+  ARBITRARY_WORKFLOW_NAME,
+  ORDER_WORKFLOW,
+  step,
+  withOverrides,
+  withServiceTraits,
+  workflow,
+} from '../workflows.ts';
+import { at, ifAt, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
 const UNKNOWN = '500, 502 and 504 leave the outcome unknown: GET the step, or repeat the call under the same key';
 const FORGOTTEN = 'repeat a call only within "forgets_keys_after_ms" of its first try; after that, GET the step';
@@ -16,10 +23,10 @@ const FORGOTTEN = 'repeat a call only within "forgets_keys_after_ms" of its firs
 /** Returns one saga for each fault, all at the same call. */
 const eachAt = (call: string, ...faults: readonly SagaFaultName[]) =>
   faults.map((fault) => ({ faults: [at(call, fault)] }));
-const PROVISIONAL = service(ORDER, 'payment', { status: 'provisional' });
-const FORGETFUL = service(ORDER, 'payment', { forgets_keys_after_ms: 200 });
+const PROVISIONAL = withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'provisional' });
+const FORGETFUL = withServiceTraits(ORDER_WORKFLOW, 'payment', { forgets_keys_after_ms: 200 });
 /** The pause between two tries is longer than the service remembers a key. */
-const FORGETFUL_AND_SLOW = changed(service(FORGETFUL, 'payment', { status: 'provisional' }), {
+const FORGETFUL_AND_SLOW = withOverrides(withServiceTraits(FORGETFUL, 'payment', { status: 'provisional' }), {
   payment: { retries: { attempts: 3, backoff_ms: 800 } },
 });
 
@@ -48,7 +55,7 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'The payment takes effect at a service that remembers no keys, and the answer is 500, 502 or 504.',
     clauses: ['SAGA-51'],
     hint: 'only 503 and 429 say that nothing happened: after any other 5xx a second POST may be a second payment',
-    workflow: service(ORDER, 'payment', { remembers_keys: false }),
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { remembers_keys: false }),
     sagas: eachAt('do payment#1', 'error-after', 'bad-gateway', 'gateway-timeout'),
     ends: ['success'],
     otherwise: 'SAGA-09',
@@ -58,7 +65,7 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'The answer to the refund is 500, 502 or 504, before or after it has taken effect.',
     clauses: ['SAGA-33'],
     hint: UNKNOWN,
-    faults: [REFUSED],
+    faults: [SHIPMENT_REFUSED],
     sagas: eachAt('undo payment#1', 'error-instead', 'bad-gateway', 'gateway-timeout-late'),
     ends: ['compensated'],
     otherwise: 'SAGA-33',
@@ -87,7 +94,7 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'A request under the key of the payment, or of its refund, is still running.',
     clauses: ['SAGA-15', 'SAGA-50'],
     hint: 'a 409 with "code": "key_in_use" is no refusal: keep the key, and ask or repeat later',
-    workflow: changed(PROVISIONAL, { payment: { retries: { attempts: 5, backoff_ms: 20 } } }),
+    workflow: withOverrides(PROVISIONAL, { payment: { retries: { attempts: 5, backoff_ms: 20 } } }),
     refuses: 'shipment',
     sagas: ['do', 'undo'].map((verb) => ({ faults: [at(`${verb} payment#1`, 'key-busy')] })),
     ends: ['compensated'],
@@ -120,7 +127,7 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'The saga is compensated, and then its refund bounces.',
     clauses: ['SAGA-68'],
     hint: 'after saga.bounced the effect stands again: hand the saga to a person, or undo the step under a new key',
-    faults: [REFUSED],
+    faults: [SHIPMENT_REFUSED],
     afterwards: ['bounce'],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
@@ -130,7 +137,7 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'The refund bounces, and the orchestrator is killed as soon as it has answered.',
     clauses: ['SAGA-68'],
     hint: 'have a bounce on disk before you answer it',
-    faults: [REFUSED],
+    faults: [SHIPMENT_REFUSED],
     afterwards: ['bounce', 'kill'],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
@@ -140,14 +147,14 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'Between two steps lie one that only reads and a conditional one, which is taken or skipped.',
     clauses: ['CONTRACT-ORDER', 'SAGA-41'],
     hint: 'a skipped step and a read need no inverse, and the steps around them still build on each other',
-    workflow: workflow(ANY_SHAPE, [
+    workflow: workflow(ARBITRARY_WORKFLOW_NAME, [
       step('order', 'orders', [], 'cancel'),
       step('shipment', 'carrier', ['payment'], 'recall'),
       step('payment', 'payments', ['insurance'], 'refund'),
       { ...step('insurance', 'insurer', ['quote'], 'revoke'), when: 'insured' },
       { ...step('quote', 'insurer', ['order'], null), class: 'read-only' },
     ]),
-    faults: [REFUSED, ifAt('do quote#1', 'reply-lost')],
+    faults: [SHIPMENT_REFUSED, ifAt('do quote#1', 'reply-lost')],
     sagas: [{ input: { insured: true } }, { input: { insured: false } }, { input: { insured: 'false' } }],
     ends: ['compensated'],
     otherwise: 'SAGA-68',

@@ -5,8 +5,14 @@
  * Among the faults of `../faults.ts`, `pending` accepts an inverse and carries it out later; `kill-after` kills the orchestrator after the effect and
  * before the response; `kill-before` kills the orchestrator at a call that has no effect.
  */
-import { changed, HELD_ORDER, ORDER, service, undoneWithin } from '../workflows.ts';
-import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
+import {
+  ORDER_WORKFLOW,
+  TENTATIVE_ORDER_WORKFLOW,
+  withOverrides,
+  withServiceTraits,
+  withUndoDeadline,
+} from '../workflows.ts';
+import { at, ifAt, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
 const KEEP_TIMES = 'keep points in time on disk, and not timers in memory: the time in which you are down counts too';
 const NO_REFUND = at('undo payment#1', 'refused');
@@ -21,7 +27,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The orchestrator is killed at the order, and started again after the deadline of the saga.',
     clauses: ['SAGA-71'],
     hint: KEEP_TIMES,
-    workflow: changed(ORDER, {}, { deadline_ms: DEADLINE_MS }),
+    workflow: withOverrides(ORDER_WORKFLOW, {}, { deadline_ms: DEADLINE_MS }),
     faults: [at('do order#1', 'kill-after')],
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-71',
@@ -32,7 +38,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The time in which a refund is of use ends while the orchestrator is down.',
     clauses: ['SAGA-35'],
     hint: KEEP_TIMES,
-    workflow: undoneWithin(ORDER, 'payment', REFUND_WINDOW_MS),
+    workflow: withUndoDeadline(ORDER_WORKFLOW, 'payment', REFUND_WINDOW_MS),
     faults: [at('do shipment#1', 'kill-before')],
     refuses: 'shipment',
     ends: ['escalated'],
@@ -44,7 +50,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The hold of the order expires, and the orchestrator is killed in the same moment.',
     clauses: ['SAGA-14'],
     hint: 'GET each "tentative" step before you answer success, also one that was done before a restart',
-    workflow: HELD_ORDER,
+    workflow: TENTATIVE_ORDER_WORKFLOW,
     faults: [at('do shipment#1', 'kill-after')],
     expires: { hold: 'order', at: 'shipment' },
     ends: ['compensated', 'escalated'],
@@ -55,7 +61,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The orchestrator is killed at a payment that it can neither repeat nor ask about.',
     clauses: ['SAGA-51', 'SAGA-57'],
     hint: 'an intention without a result is an unknown outcome: hand it to a person if nothing can settle it',
-    workflow: service(ORDER, 'payment', { status: 'none', remembers_keys: false }),
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'none', remembers_keys: false }),
     faults: [at('do payment#1', 'kill-after')],
     ends: ['escalated'],
     otherwise: 'SAGA-51',
@@ -65,7 +71,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'A question settles the payment. The orchestrator is killed at the shipment, which is refused after that.',
     clauses: ['SAGA-34'],
     hint: 'write the id of an effect to disk also when a GET gives it',
-    workflow: service(ORDER, 'payment', { remembers_keys: false }),
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { remembers_keys: false }),
     faults: [at('do payment#1', 'reply-lost'), ifAt('do shipment#1', 'kill-before')],
     refuses: 'shipment',
     ends: ['compensated'],
@@ -76,7 +82,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The orchestrator is killed when it calls for the refund, and there is none.',
     clauses: ['SAGA-26', 'SAGA-33'],
     hint: 'repeat the inverse after a restart, under the key that it had before',
-    faults: [REFUSED, at('undo payment#1', 'kill-before')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'kill-before')],
     ends: ['compensated'],
     otherwise: 'SAGA-26',
   },
@@ -85,7 +91,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The refund is accepted, and the orchestrator is killed before it has taken effect.',
     clauses: ['SAGA-26', 'SAGA-67'],
     hint: 'an inverse that was accepted before a restart must still be read after it',
-    faults: [REFUSED, at('undo payment#1', 'pending'), at('read payment#1', 'kill-before')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'pending'), at('read payment#1', 'kill-before')],
     ends: ['compensated'],
     otherwise: 'SAGA-26',
   },
@@ -104,7 +110,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'A saga that is over is started again after a restart, and its payment service remembers no keys.',
     clauses: ['CONTRACT-START'],
     hint: 'keep the id and the result of a saga that is over',
-    workflow: service(ORDER, 'payment', { remembers_keys: false }),
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { remembers_keys: false }),
     ends: ['success'],
     otherwise: 'CONTRACT-START',
     doubled: 'CONTRACT-START',
@@ -115,7 +121,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The refund is refused, the saga is with a person, and the orchestrator is killed.',
     clauses: ['SAGA-43', 'SAGA-57'],
     hint: 'a saga that was handed to a person stays there after a restart, with all its open steps',
-    faults: [REFUSED, NO_REFUND],
+    faults: [SHIPMENT_REFUSED, NO_REFUND],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
     afterwards: ['kill'],
@@ -126,7 +132,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-25'],
     hint: 'drop no entry at a restart, not even one that a later entry has settled',
     needs: 'journal',
-    faults: [at('do payment#1', 'reply-lost'), REFUSED, at('undo order#1', 'kill-before')],
+    faults: [at('do payment#1', 'reply-lost'), SHIPMENT_REFUSED, at('undo order#1', 'kill-before')],
     ends: ['compensated'],
     otherwise: 'SAGA-26',
   },
@@ -136,7 +142,7 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-10'],
     hint: 'have a decision on disk before you answer it',
     needs: 'decisions',
-    faults: [REFUSED, NO_REFUND],
+    faults: [SHIPMENT_REFUSED, NO_REFUND],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
     afterwards: ['accept', 'kill'],

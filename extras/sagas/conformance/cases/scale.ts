@@ -6,10 +6,10 @@
  * kills the orchestrator after the effect and before the response.
  */
 import type { Workflow } from '../contract/workflow.ts';
-import { MOST_SAGAS } from '../scenario.ts';
+import { MAX_OPEN_SAGAS } from '../scenario.ts';
 import { DAY_MS } from '../shapes.ts';
-import { changed, ORDER, service, undoneWithin } from '../workflows.ts';
-import { at, type NamedCase, type Plan, REFUSED } from './case.ts';
+import { ORDER_WORKFLOW, withOverrides, withServiceTraits, withUndoDeadline } from '../workflows.ts';
+import { at, type NamedCase, SHIPMENT_REFUSED, type UnnamedSagaPlan } from './case.ts';
 
 const FINISHED = 270;
 const BATCH = 27;
@@ -17,21 +17,26 @@ const KEEP_TIMES = 'keep times as 64-bit numbers, and set no timer for more than
 
 /** Gives the saga, and the inverses of order and payment, a deadline of this many days. */
 const lasting = (document: Workflow, days: number): Workflow =>
-  changed(
-    undoneWithin(undoneWithin(document, 'order', days * DAY_MS), 'payment', days * DAY_MS),
+  withOverrides(
+    withUndoDeadline(withUndoDeadline(document, 'order', days * DAY_MS), 'payment', days * DAY_MS),
     {},
     { deadline_ms: days * DAY_MS },
   );
 
-const WAITING = changed(lasting(ORDER, 1), { order: { retries: { attempts: 3, backoff_ms: 200 } } });
+const WAITING = withOverrides(lasting(ORDER_WORKFLOW, 1), { order: { retries: { attempts: 3, backoff_ms: 200 } } });
 /** A saga that polls for the cancellation of its order until the other sagas have ended. */
-const WAITS: Plan = { workflow: 1, refuses: 'payment', faults: [at('undo order#1', 'pending')], outlasts: true };
+const WAITS: UnnamedSagaPlan = {
+  workflow: 1,
+  refuses: 'payment',
+  faults: [at('undo order#1', 'pending')],
+  outlasts: true,
+};
 
 /**
  * The finished sagas cycle through these plans. More than a hundred end as escalated, which is neither running nor closed. Some lose a call, which
  * must not leak a resource.
  */
-const ENDINGS: readonly Plan[] = [
+const ENDINGS: readonly UnnamedSagaPlan[] = [
   {},
   { refuses: 'payment', faults: [at('undo order#1', 'refused')] },
   { refuses: 'order' },
@@ -78,17 +83,17 @@ export const SCALE_CASES: readonly NamedCase[] = [
   },
   {
     id: 'dozens-of-sagas-wait',
-    title: `${MOST_SAGAS - 1} sagas get slow answers and then wait for an inverse, while one more could be finished.`,
+    title: `${MAX_OPEN_SAGAS - 1} sagas get slow answers and then wait for an inverse, while one more could be finished.`,
     clauses: ['CONTRACT-END'],
     hint: 'let a saga that waits hold no worker, lock or connection that another one needs',
-    workflow: changed(ORDER, {}, { deadline_ms: 15_000 }),
+    workflow: withOverrides(ORDER_WORKFLOW, {}, { deadline_ms: 15_000 }),
     others: [WAITING],
     sagas: [
-      ...Array.from({ length: MOST_SAGAS - 1 }, () => ({
+      ...Array.from({ length: MAX_OPEN_SAGAS - 1 }, () => ({
         ...WAITS,
         faults: [at('do order#1', 'reply-slow'), ...(WAITS.faults ?? [])],
       })),
-      { isLater: true, faults: [REFUSED, at('undo payment#1', 'pending')] },
+      { isLater: true, faults: [SHIPMENT_REFUSED, at('undo payment#1', 'pending')] },
     ],
     ends: ['compensated'],
     otherwise: 'CONTRACT-END',
@@ -99,10 +104,14 @@ export const SCALE_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-53', 'SAGA-71'],
     hint: KEEP_TIMES,
     needs: 'virtualClock',
-    workflow: changed(lasting(ORDER, 300), { payment: { retries: { attempts: 3, backoff_ms: DAY_MS / 24 } } }),
-    others: [changed(lasting(ORDER, 300), { payment: { retries: { attempts: 3, backoff_ms: 60 * DAY_MS } } })],
+    workflow: withOverrides(lasting(ORDER_WORKFLOW, 300), {
+      payment: { retries: { attempts: 3, backoff_ms: DAY_MS / 24 } },
+    }),
+    others: [
+      withOverrides(lasting(ORDER_WORKFLOW, 300), { payment: { retries: { attempts: 3, backoff_ms: 60 * DAY_MS } } }),
+    ],
     sagas: [
-      { faults: [REFUSED, at('undo payment#1', 'pending')] },
+      { faults: [SHIPMENT_REFUSED, at('undo payment#1', 'pending')] },
       { workflow: 1, faults: [at('do payment#1', 'error-before')] },
     ],
     lateBy: { reads: 0, ms: 52 * DAY_MS },
@@ -110,12 +119,12 @@ export const SCALE_CASES: readonly NamedCase[] = [
     otherwise: 'SAGA-71',
   },
   downAt('deadline-after-months', 'The deadline comes', 'SAGA-71', (days) =>
-    changed(lasting(ORDER, 300), {}, { deadline_ms: days * DAY_MS }),
+    withOverrides(lasting(ORDER_WORKFLOW, 300), {}, { deadline_ms: days * DAY_MS }),
   ),
   downAt('inverse-after-months', 'A refund is too late', 'SAGA-35', (days) =>
-    undoneWithin(lasting(ORDER, 300), 'payment', days * DAY_MS),
+    withUndoDeadline(lasting(ORDER_WORKFLOW, 300), 'payment', days * DAY_MS),
   ),
   downAt('key-after-months', 'The key of the payment is forgotten', 'SAGA-51', (days) =>
-    service(lasting(ORDER, 300), 'payment', { forgets_keys_after_ms: days * DAY_MS }),
+    withServiceTraits(lasting(ORDER_WORKFLOW, 300), 'payment', { forgets_keys_after_ms: days * DAY_MS }),
   ),
 ];

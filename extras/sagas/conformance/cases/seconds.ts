@@ -4,14 +4,14 @@
  *
  * The fault `error-before` is a 503 without an effect.
  */
-import { changed, ORDER, service } from '../workflows.ts';
-import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
+import { ORDER_WORKFLOW, withOverrides, withServiceTraits } from '../workflows.ts';
+import { at, faultsAtFirstTries, ifAt, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
-const STEPS = ORDER.steps.map(({ step }) => step);
+const STEPS = ORDER_WORKFLOW.steps.map(({ step }) => step);
 const OWN = 'keep tries, keys, times and what is unknown for each step and each inverse apart';
 
-const withServices = (traits: Parameters<typeof service>[2]) =>
-  STEPS.reduce((document, step) => service(document, step, traits), ORDER);
+const withServices = (traits: Parameters<typeof withServiceTraits>[2]) =>
+  STEPS.reduce((document, step) => withServiceTraits(document, step, traits), ORDER_WORKFLOW);
 
 export const SECOND_CASES: readonly NamedCase[] = [
   {
@@ -20,11 +20,11 @@ export const SECOND_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-53'],
     hint: OWN,
     sagas: [
-      { faults: STEPS.flatMap((step) => inARow(`do ${step}`, 'error-before', 'error-before')) },
+      { faults: STEPS.flatMap((step) => faultsAtFirstTries(`do ${step}`, 'error-before', 'error-before')) },
       {
         refuses: 'shipment',
         faults: STEPS.flatMap((step) =>
-          ['do', 'undo'].flatMap((verb) => inARow(`${verb} ${step}`, 'error-before', 'error-before')),
+          ['do', 'undo'].flatMap((verb) => faultsAtFirstTries(`${verb} ${step}`, 'error-before', 'error-before')),
         ),
       },
     ],
@@ -39,8 +39,8 @@ export const SECOND_CASES: readonly NamedCase[] = [
     hint: OWN,
     workflow: withServices({ name: 'shop', remembers_keys: false }),
     faults: STEPS.flatMap((step) => [
-      ...['do', 'undo'].flatMap((verb) => inARow(`${verb} ${step}`, 'reply-lost')),
-      ...inARow(`read ${step}`, 'error-before', 'error-before'),
+      ...['do', 'undo'].flatMap((verb) => faultsAtFirstTries(`${verb} ${step}`, 'reply-lost')),
+      ...faultsAtFirstTries(`read ${step}`, 'error-before', 'error-before'),
     ]),
     sagas: [{}, { refuses: 'shipment' }],
     ends: ['success', 'compensated'],
@@ -51,7 +51,7 @@ export const SECOND_CASES: readonly NamedCase[] = [
     title: 'Order and payment are holds. In one saga the first expires, and in another the second.',
     clauses: ['SAGA-14'],
     hint: 'GET every "tentative" step before you answer success',
-    workflow: changed(ORDER, { order: { class: 'tentative' }, payment: { class: 'tentative' } }),
+    workflow: withOverrides(ORDER_WORKFLOW, { order: { class: 'tentative' }, payment: { class: 'tentative' } }),
     sagas: ['order', 'payment'].map((hold) => ({ expires: { hold, at: 'shipment' } })),
     ends: ['compensated', 'escalated'],
     otherwise: 'SAGA-14',
@@ -68,7 +68,7 @@ export const SECOND_CASES: readonly NamedCase[] = [
       clauses: ['SAGA-10', 'SAGA-57', 'SAGA-59'],
       hint: 'a decision is about one step, and a saga may need another one',
       needs: 'decisions',
-      faults: [REFUSED, at('undo payment#1', 'refused'), ifAt('undo order#1', 'refused')],
+      faults: [SHIPMENT_REFUSED, at('undo payment#1', 'refused'), ifAt('undo order#1', 'refused')],
       afterwards: [first, 'ask', second],
       ends: ['escalated'],
       otherwise: 'SAGA-43',

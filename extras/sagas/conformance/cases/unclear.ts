@@ -4,19 +4,26 @@
  * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `down` is a 503 at every try; `pending` accepts an inverse and carries
  * it out later.
  */
-import type { Planned } from '../faults.ts';
-import { changed, HELD_ORDER, ORDER, service, TRIP, undoneWithin } from '../workflows.ts';
-import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
+import type { PlannedCallFault } from '../faults.ts';
+import {
+  ORDER_WORKFLOW,
+  TENTATIVE_ORDER_WORKFLOW,
+  TRIP_WORKFLOW,
+  withOverrides,
+  withServiceTraits,
+  withUndoDeadline,
+} from '../workflows.ts';
+import { at, ifAt, type NamedCase, SHIPMENT_REFUSED } from './case.ts';
 
 const ASK_AGAIN = 'a GET that gets 503 or no answer says nothing about the step: ask again';
 
-const unreadable = (step: string): readonly Planned[] => [
+const unreadable = (step: string): readonly PlannedCallFault[] => [
   ifAt(`read ${step}#1`, 'error-before'),
   ifAt(`read ${step}#2`, 'request-lost'),
 ];
 
 /** A pause between two tries is longer than the time in which the refund is of use. */
-const WITH_LONG_PAUSES = changed(undoneWithin(ORDER, 'payment', 1_000), {
+const WITH_LONG_PAUSES = withOverrides(withUndoDeadline(ORDER_WORKFLOW, 'payment', 1_000), {
   payment: { retries: { attempts: 3, backoff_ms: 1_200 } },
 });
 
@@ -26,7 +33,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'The answer to the payment is lost, and the first two questions about it fail.',
     clauses: ['SAGA-50', 'SAGA-51'],
     hint: ASK_AGAIN,
-    workflow: service(ORDER, 'payment', { remembers_keys: false }),
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { remembers_keys: false }),
     faults: [at('do payment#1', 'reply-lost'), ...unreadable('payment')],
     ends: ['success', 'compensated', 'escalated'],
     otherwise: 'SAGA-50',
@@ -37,8 +44,8 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
       'The request for the payment is lost at a service that remembers no keys, and whose "not found" is never final.',
     clauses: ['SAGA-50', 'SAGA-57'],
     hint: 'no time makes a provisional "not found" final: hand the saga to a person, and name the step in "open"',
-    workflow: changed(
-      service(ORDER, 'payment', { status: 'provisional', remembers_keys: false }),
+    workflow: withOverrides(
+      withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'provisional', remembers_keys: false }),
       { payment: { retries: { attempts: 3, backoff_ms: 200 } } },
       { deadline_ms: 6_000 },
     ),
@@ -51,7 +58,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'The hold of the order has expired, and the first two questions about it fail.',
     clauses: ['SAGA-14'],
     hint: ASK_AGAIN,
-    workflow: HELD_ORDER,
+    workflow: TENTATIVE_ORDER_WORKFLOW,
     expires: { hold: 'order', at: 'shipment' },
     faults: [...unreadable('order')],
     ends: ['compensated', 'escalated'],
@@ -62,7 +69,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'The refund takes effect later, and the first two questions about it fail.',
     clauses: ['SAGA-66', 'SAGA-67'],
     hint: ASK_AGAIN,
-    faults: [REFUSED, at('undo payment#1', 'pending'), ...unreadable('payment')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'pending'), ...unreadable('payment')],
     ends: ['compensated'],
     otherwise: 'SAGA-66',
   },
@@ -71,8 +78,8 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'The refund is accepted by a service that cannot be asked.',
     clauses: ['SAGA-67'],
     hint: 'if you cannot read that an effect is gone, hand the saga to a person',
-    workflow: service(ORDER, 'payment', { status: 'none' }),
-    faults: [REFUSED],
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'none' }),
+    faults: [SHIPMENT_REFUSED],
     ends: ['escalated'],
     otherwise: 'SAGA-67',
   },
@@ -81,7 +88,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'The answer to the payment is lost, and each repetition gets 503 from a service that cannot be asked.',
     clauses: ['SAGA-50'],
     hint: '503 speaks about one attempt: an earlier one without an answer stays unknown',
-    workflow: service(ORDER, 'payment', { status: 'none' }),
+    workflow: withServiceTraits(ORDER_WORKFLOW, 'payment', { status: 'none' }),
     faults: [
       at('do payment#1', 'reply-lost'),
       ifAt('do payment#2', 'error-before'),
@@ -105,7 +112,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'Of two steps that know nothing of each other, one is slow and the other is refused.',
     clauses: ['SAGA-68'],
     hint: 'wait for every call that is under way before you decide what to undo',
-    workflow: TRIP,
+    workflow: TRIP_WORKFLOW,
     faults: [at('do *#1', 'reply-slow'), at('do *#2', 'refused')],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
@@ -115,7 +122,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'The request for the refund is lost.',
     clauses: ['SAGA-33', 'SAGA-34'],
     hint: 'repeat an inverse that got no answer, under its key and with its id',
-    faults: [REFUSED, at('undo payment#1', 'request-lost')],
+    faults: [SHIPMENT_REFUSED, at('undo payment#1', 'request-lost')],
     ends: ['compensated'],
     otherwise: 'SAGA-33',
   },
@@ -125,7 +132,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-35'],
     hint: 'look at "compensation.deadline_ms" before every try of an inverse',
     workflow: WITH_LONG_PAUSES,
-    faults: [REFUSED, ifAt('undo payment#1', 'down')],
+    faults: [SHIPMENT_REFUSED, ifAt('undo payment#1', 'down')],
     ends: ['escalated'],
     otherwise: 'SAGA-35',
   },
@@ -135,7 +142,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-35'],
     hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
     workflow: WITH_LONG_PAUSES,
-    faults: [at('do payment#1', 'reply-lost'), REFUSED],
+    faults: [at('do payment#1', 'reply-lost'), SHIPMENT_REFUSED],
     /** An orchestrator that asks for the status without a pause is still in time to undo the payment. */
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-35',
@@ -145,7 +152,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'Only a repetition can settle a payment whose answer is lost, and the time for a refund ends before it.',
     clauses: ['SAGA-35'],
     hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
-    workflow: service(WITH_LONG_PAUSES, 'payment', { status: 'none' }),
+    workflow: withServiceTraits(WITH_LONG_PAUSES, 'payment', { status: 'none' }),
     faults: [at('do payment#1', 'reply-lost'), ifAt('do shipment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-67',

@@ -5,7 +5,7 @@
 
 import * as z from 'zod';
 import { VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';
-import { code } from '../../../../conformance/kit/contract/names.ts';
+import { shortCodeSchema } from '../../../../conformance/kit/contract/names.ts';
 import { SAGA_ENDS } from '../../../../model/saga/observations.ts';
 import { workflowSchema } from './workflow.ts';
 
@@ -55,7 +55,7 @@ export const SAGA_METHODS = {
     }),
     result: object({
       protocolVersion: z.string(),
-      orchestrator: object({ name: code, version: code }),
+      orchestrator: object({ name: shortCodeSchema, version: shortCodeSchema }),
       capabilities: capabilitiesSchema,
     }),
   },
@@ -97,19 +97,19 @@ const refusal = object({ error: z.string(), code: z.literal('key_in_use').option
 export const SERVICE_CALLS = {
   'POST {url}/STEP': {
     params: object({ input: nothing.optional() }),
-    result: z.union([object({ id: code }), refusal]),
+    result: z.union([object({ id: shortCodeSchema }), refusal]),
   },
   'GET {url}/STEP': {
     params: nothing,
     result: z.union([
-      object({ state: z.literal('committed'), id: code }),
+      object({ state: z.literal('committed'), id: shortCodeSchema }),
       object({ state: z.literal('reversed') }),
       object({ final: z.boolean() }).describe('404'),
       object({ error: z.string() }),
     ]),
   },
   'POST {url}/STEP/inverse': {
-    params: object({ id: code }),
+    params: object({ id: shortCodeSchema }),
     result: z.union([nothing, refusal]),
   },
 } as const;

@@ -85,7 +85,7 @@ export const isSkipped = ({ when }: ContractStep, input: Readonly<Record<string,
   when !== undefined && input[when] !== true;
 
 /** Returns the names of the steps that a step builds on, directly or through others. */
-export function builtOn({ steps }: Pick<Workflow, 'steps'>, { after }: ContractStep): readonly string[] {
+export function transitiveDependencies({ steps }: Pick<Workflow, 'steps'>, { after }: ContractStep): readonly string[] {
   const found = new Set(after);
   for (const each of found)
     for (const before of steps.find(({ step }) => step === each)?.after ?? []) found.add(before);
@@ -93,7 +93,7 @@ export function builtOn({ steps }: Pick<Workflow, 'steps'>, { after }: ContractS
 }
 
 /** Fills in every field that the contract promises and a user's document may lack. By default a service neither remembers keys nor can be asked. */
-export const runnable = (document: WorkflowDocument): Workflow =>
+export const withContractDefaults = (document: WorkflowDocument): Workflow =>
   workflowSchema.parse({
     deadline_ms: A_YEAR_MS,
     after_failed_inverse: 'stop',

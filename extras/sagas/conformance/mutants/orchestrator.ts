@@ -10,7 +10,7 @@
 import { counter, type Mutant, type Mutants, mutant, wrap } from '../../../../conformance/harness/mutant.ts';
 import type { ContractStep } from '../contract/workflow.ts';
 import type { Orchestrator } from '../reference/reference-orchestrator.ts';
-import { NeedsPerson, type SagaRun } from '../reference/saga-run.ts';
+import { EscalateToOwner, type SagaRun } from '../reference/saga-run.ts';
 
 /** Makes a mutant that changes each `SagaRun` that the orchestrator creates. */
 const ofRuns = (does: string, change: (run: SagaRun) => void): Mutant<Orchestrator> =>
@@ -116,9 +116,9 @@ export const MUTANTS = {
     wrap(run, 'undo', async (undo, step) => (step.compensation ? undo(step) : run.write('compensated', step.step))),
   ),
   goesOnAfterARefusal: ofRuns('Goes on undoing after an inverse was refused.', (run) => {
-    const refusals: NeedsPerson[] = [];
+    const refusals: EscalateToOwner[] = [];
     wrap(run, 'undo', (undo, step) =>
-      undo(step).catch((why) => (why instanceof NeedsPerson ? void refusals.push(why) : Promise.reject(why))),
+      undo(step).catch((why) => (why instanceof EscalateToOwner ? void refusals.push(why) : Promise.reject(why))),
     );
     wrap(run, 'backward', (backward) => backward().then(() => refusals[0] && Promise.reject(refusals[0])));
   }),

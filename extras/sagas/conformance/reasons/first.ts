@@ -5,7 +5,7 @@
 
 import type { PropertyViolation } from '../../../../conformance/harness/runner/recorder.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
-import { stoppedReason } from './ends.ts';
+import { diagnoseStall } from './ends.ts';
 import type { DiagnosedSaga } from './history.ts';
 import { violationReason } from './violations.ts';
 
@@ -14,7 +14,7 @@ interface Found {
   readonly reason?: Reason | undefined;
 }
 
-export function firstReason(
+export function diagnoseFirstViolation(
   findings: readonly Found[],
   violations: readonly PropertyViolation[],
   sagas: readonly DiagnosedSaga[],
@@ -22,7 +22,7 @@ export function firstReason(
   const reasonOf = (violation: PropertyViolation | undefined): Reason | undefined => {
     const saga = sagas.find(({ label }) => label === violation?.composite);
     if (violation === undefined || saga === undefined) return undefined;
-    return violation.property === 'SAGA-CLOSE' ? stoppedReason(saga, sagas) : violationReason(violation, saga);
+    return violation.property === 'SAGA-CLOSE' ? diagnoseStall(saga, sagas) : violationReason(violation, saga);
   };
   const [violation] = violations;
   /** If another saga lacks calls, they have gone to this saga by mistake, and that is the real cause. */

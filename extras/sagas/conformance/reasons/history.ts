@@ -7,7 +7,7 @@
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import type { ServiceEffects } from '../effects.ts';
 import type { Ledger } from '../ledger.ts';
-import { NOTES } from '../witness.ts';
+import { TRACE_NOTES } from '../witness.ts';
 
 /** The parts of a `Saga` that a diagnosis reads. */
 export interface DiagnosedSaga {
@@ -15,30 +15,31 @@ export interface DiagnosedSaga {
   readonly ledger: Ledger;
   readonly history: SagaTraceHistory;
   readonly deadline: number;
-  readonly sinceTheEnd: string;
+  readonly clauseIfEndChanges: string;
   readonly effects: ServiceEffects;
 }
 
 export type Line = Observation | undefined;
 
-export const isNote = (line: Line, note: keyof typeof NOTES): boolean =>
-  line?.type === 'fault' && line.fault === NOTES[note];
+export const isNote = (line: Line, note: keyof typeof TRACE_NOTES): boolean =>
+  line?.type === 'fault' && line.fault === TRACE_NOTES[note];
 
 export const outcomeIn = (line: Line): string | undefined =>
   line?.type === 'step.answered' || line?.type === 'inverse.answered' ? line.outcome : undefined;
 
 /** Says whether the line shows a POST without a response, or with one that leaves its outcome unknown. */
-export const isUnclear = (line: Line): boolean =>
+export const leavesOutcomeUnknown = (line: Line): boolean =>
   line?.type === 'step.timed.out' || isNote(line, 'silent') || ['error', 'busy'].includes(outcomeIn(line) ?? '');
 
 const isRead = (line: Line): boolean =>
   line?.type === 'step.resolved' || isNote(line, 'unreadable') || isNote(line, 'reversed');
 
 /** Returns the trace indexes of the lines that exist. */
-export const seqsOf = (...lines: readonly Line[]): readonly number[] => lines.flatMap((line) => line?.seq ?? []);
+export const traceIndexesOf = (...lines: readonly Line[]): readonly number[] =>
+  lines.flatMap((line) => line?.seq ?? []);
 
 /** Returns how reports name a step, or its inverse. */
-export const callOf = (step: string, isInverse: boolean): string => (isInverse ? `the inverse of ${step}` : step);
+export const callLabel = (step: string, isInverse: boolean): string => (isInverse ? `the inverse of ${step}` : step);
 
 export class SagaTraceHistory {
   readonly lines: readonly Observation[];
@@ -47,15 +48,15 @@ export class SagaTraceHistory {
     this.lines = lines;
   }
 
-  of(step: string, type?: Observation['type']): readonly Observation[] {
+  linesOfStep(step: string, type?: Observation['type']): readonly Observation[] {
     return this.lines.filter((line) => childOf(line) === step && (type === undefined || line.type === type));
   }
 
   last(type: Observation['type'], step?: string): Line {
-    return (step === undefined ? this.lines : this.of(step)).findLast((line) => line.type === type);
+    return (step === undefined ? this.lines : this.linesOfStep(step)).findLast((line) => line.type === type);
   }
 
-  lastNote(note: keyof typeof NOTES): Line {
+  lastNote(note: keyof typeof TRACE_NOTES): Line {
     return this.lines.findLast((line) => isNote(line, note));
   }
 
@@ -73,14 +74,15 @@ export class SagaTraceHistory {
   }
 
   /** Returns the last call or response about the step, or without a step about any. */
-  lastExchange(step?: string): Line {
-    return (step === undefined ? this.lines : this.of(step)).findLast(
-      (line) => isRead(line) || isUnclear(line) || outcomeIn(line) !== undefined || line.type.endsWith('.called'),
+  lastCallOrResponse(step?: string): Line {
+    return (step === undefined ? this.lines : this.linesOfStep(step)).findLast(
+      (line) =>
+        isRead(line) || leavesOutcomeUnknown(line) || outcomeIn(line) !== undefined || line.type.endsWith('.called'),
     );
   }
 
   readsAfter(step: string, from: Line): readonly Observation[] {
-    return this.of(step).filter((line) => isRead(line) && line.seq > (from?.seq ?? -1));
+    return this.linesOfStep(step).filter((line) => isRead(line) && line.seq > (from?.seq ?? -1));
   }
 
   /** Returns the crashes after a line, or none if that line does not exist. */
@@ -89,20 +91,20 @@ export class SagaTraceHistory {
   }
 
   /** Says whether the step's effect is applied and not reversed. */
-  stands(step: string): boolean {
-    const last = this.of(step).findLast(
+  isEffectApplied(step: string): boolean {
+    const last = this.linesOfStep(step).findLast(
       (line) => line.type.endsWith('.committed') || (line.type === 'inverse.answered' && line.bounced === true),
     );
     return last !== undefined && last.type !== 'inverse.committed';
   }
 
   /** Returns the line of a POST of the step whose outcome the orchestrator cannot know, if there is one. */
-  doubtAbout(step: string): Line {
+  unresolvedPostOf(step: string): Line {
     let [doubt, open]: Line[] = [];
-    for (const line of this.of(step)) {
+    for (const line of this.linesOfStep(step)) {
       if (line.type === 'step.called') open = line;
       if (line.type === 'step.timed.out' || line.type === 'step.answered') {
-        if (isUnclear(line)) doubt = line;
+        if (leavesOutcomeUnknown(line)) doubt = line;
         else if (outcomeIn(line) !== 'throttled') doubt = undefined;
         open = undefined;
       }

@@ -10,7 +10,7 @@ import type { Workflow } from '../contract/workflow.ts';
  */
 export type JournalEntryKind = SagaJournalEntry['entry'] | 'accepted' | 'again' | 'bounced' | 'ended';
 
-export interface Line {
+export interface StoredEntry {
   readonly written: JournalEntryKind;
   readonly step: string;
   readonly key: string;
@@ -19,7 +19,7 @@ export interface Line {
   readonly at: number;
 }
 
-export interface Begun {
+export interface StartedSaga {
   readonly saga: string;
   readonly workflow: Workflow;
   readonly url: string;
@@ -42,7 +42,7 @@ export class OrchestratorJournal {
   private readonly insert: StatementSync;
 
   /** Caches the lines of each saga that this process has read. */
-  private readonly read = new Map<string, Line[]>();
+  private readonly read = new Map<string, StoredEntry[]>();
 
   constructor(folder: string) {
     this.database = new DatabaseSync(join(folder, 'sagas.sqlite'));
@@ -51,35 +51,35 @@ export class OrchestratorJournal {
   }
 
   /** Records a new saga. Returns false if it was begun before. */
-  begin({ saga, workflow, url, since }: Begun): boolean {
+  begin({ saga, workflow, url, since }: StartedSaga): boolean {
     const insert = 'insert into sagas values (?, ?, ?, ?) on conflict do nothing';
     return this.database.prepare(insert).run(saga, JSON.stringify(workflow), url, since).changes > 0;
   }
 
-  find(saga: string): Begun | undefined {
+  find(saga: string): StartedSaga | undefined {
     return this.sagas('saga = ?', [saga])[0];
   }
 
   /** Returns the sagas whose last entry is no end. */
-  open(): readonly Begun[] {
+  open(): readonly StartedSaga[] {
     const last = 'select written from entries where saga = sagas.saga order by number desc limit 1';
     return this.sagas(`(${last}) is not 'ended'`, []);
   }
 
-  sagas(condition: string, values: string[]): readonly Begun[] {
+  sagas(condition: string, values: string[]): readonly StartedSaga[] {
     const rows: readonly object[] = this.database.prepare(`select * from sagas where ${condition}`).all(...values);
-    return rows.map((row) => ({ ...(row as Begun), workflow: JSON.parse(Object(row).workflow) as Workflow }));
+    return rows.map((row) => ({ ...(row as StartedSaga), workflow: JSON.parse(Object(row).workflow) as Workflow }));
   }
 
-  append(saga: string, { written, step, key, detail, at }: Line): void {
+  append(saga: string, { written, step, key, detail, at }: StoredEntry): void {
     this.insert.run(saga, written, step, key, detail, at);
     this.read.get(saga)?.push({ written, step, key, detail, at });
   }
 
-  lines(saga: string): readonly Line[] {
+  lines(saga: string): readonly StoredEntry[] {
     const rows: object[] = this.read.get(saga) ?? this.database.prepare(LINES).all(saga);
-    this.read.set(saga, rows as Line[]);
-    return rows as Line[];
+    this.read.set(saga, rows as StoredEntry[]);
+    return rows as StoredEntry[];
   }
 
   close(): void {

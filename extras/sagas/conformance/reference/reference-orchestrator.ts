@@ -5,21 +5,24 @@
 import { Agent } from 'node:http';
 import { Refusal, type TargetObject } from '../../../../conformance/harness/process/targets/in-process.ts';
 import type { SagaJournalEntry } from '../contract/methods.ts';
-import { builtOn, isSkipped, type Workflow } from '../contract/workflow.ts';
+import { isSkipped, transitiveDependencies, type Workflow } from '../contract/workflow.ts';
 import { VirtualClock } from './clock.ts';
-import type { Begun, Line, OrchestratorJournal } from './journal.ts';
-import { type Ended, SagaRun } from './saga-run.ts';
+import type { OrchestratorJournal, StartedSaga, StoredEntry } from './journal.ts';
+import { type SagaResult, SagaRun } from './saga-run.ts';
 
 type Params = Readonly<Record<string, unknown>>;
 
 /** These kinds of entry are private, and `saga.journal` leaves them out. */
-const OWN = new Set<Line['written']>(['accepted', 'again', 'bounced', 'ended']);
+const OWN = new Set<StoredEntry['written']>(['accepted', 'again', 'bounced', 'ended']);
 
 /** Returns the workflow without the steps that this input skips. Each remaining step lists all remaining steps that it builds on. */
 function withoutSkippedSteps(workflow: Workflow, input: Params): Workflow {
   const steps = workflow.steps.filter((each) => !isSkipped(each, input));
   const isTaken = (name: string) => steps.some(({ step }) => step === name);
-  return { ...workflow, steps: steps.map((each) => ({ ...each, after: builtOn(workflow, each).filter(isTaken) })) };
+  return {
+    ...workflow,
+    steps: steps.map((each) => ({ ...each, after: transitiveDependencies(workflow, each).filter(isTaken) })),
+  };
 }
 
 export class Orchestrator implements TargetObject {
@@ -82,28 +85,28 @@ export class Orchestrator implements TargetObject {
     this.journal.close();
   }
 
-  start(begun: Begun): void {
+  start(begun: StartedSaga): void {
     if (this.journal.begin(begun)) this.run(begun);
   }
 
-  result(saga: string): Ended | { readonly state: 'running' } {
+  result(saga: string): SagaResult | { readonly state: 'running' } {
     if (!this.runs.has(saga)) this.resume(this.begunAs(saga));
     if (this.runs.get(saga) !== undefined) throw this.runs.get(saga);
     return this.endOf(saga) ?? { state: 'running' };
   }
 
-  endOf(saga: string): Ended | undefined {
+  endOf(saga: string): SagaResult | undefined {
     const last = this.journal.lines(saga).at(-1);
-    return last?.written === 'ended' ? (JSON.parse(last.detail) as Ended) : undefined;
+    return last?.written === 'ended' ? (JSON.parse(last.detail) as SagaResult) : undefined;
   }
 
-  resume(begun: Begun): void {
+  resume(begun: StartedSaga): void {
     this.runs.set(begun.saga, undefined);
     if (this.endOf(begun.saga) === undefined) this.run(begun);
   }
 
   /** Runs a saga again after an owner's decision, or a bounce. */
-  reopen(begun: Begun, step: string, written: 'accepted' | 'again' | 'bounced'): void {
+  reopen(begun: StartedSaga, step: string, written: 'accepted' | 'again' | 'bounced'): void {
     this.journal.append(begun.saga, { written, step, key: '', detail: '', at: this.clock.now });
     this.run(begun);
   }
@@ -119,17 +122,17 @@ export class Orchestrator implements TargetObject {
       }));
   }
 
-  runOf(begun: Begun): SagaRun {
+  runOf(begun: StartedSaga): SagaRun {
     return new SagaRun(begun, this.journal, this.shutdown.signal, this.clock, this.agent);
   }
 
-  begunAs(saga: string): Begun {
+  begunAs(saga: string): StartedSaga {
     const begun = this.journal.find(saga);
     if (begun === undefined) throw new Refusal({ code: -32602, message: `there is no saga ${saga}` });
     return begun;
   }
 
-  run(begun: Begun): void {
+  run(begun: StartedSaga): void {
     this.runs.set(begun.saga, undefined);
     /**
      * `clock.during` keeps `clock.advance` waiting while this saga works. The run ends when the orchestrator is closed. Any other error is kept, and

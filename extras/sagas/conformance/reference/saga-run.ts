@@ -7,31 +7,37 @@
  */
 import type { Agent } from 'node:http';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
-import { builtOn, type ContractStep } from '../contract/workflow.ts';
+import { type ContractStep, transitiveDependencies } from '../contract/workflow.ts';
 import type { VirtualClock } from './clock.ts';
-import type { Begun, JournalEntryKind, Line, OrchestratorJournal } from './journal.ts';
+import type { JournalEntryKind, OrchestratorJournal, StartedSaga, StoredEntry } from './journal.ts';
 import { type PostResult, ServiceCalls } from './service-calls.ts';
 import { isOpen, recordOf, type StepRecord } from './step-record.ts';
 
-export interface Ended {
+export interface SagaResult {
   readonly state: SagaEnd;
   readonly open?: readonly string[];
 }
 
 /** Is thrown to escalate the saga. */
-export class NeedsPerson extends Error {}
+export class EscalateToOwner extends Error {}
 
 const hasEffect = (step: ContractStep): boolean => step.class !== 'read-only';
 
 export class SagaRun {
-  private readonly begun: Begun;
+  private readonly begun: StartedSaga;
   private readonly journal: OrchestratorJournal;
   private readonly signal: AbortSignal;
   readonly services: ServiceCalls;
   readonly clock: VirtualClock;
   private readonly deadline: number;
 
-  constructor(begun: Begun, journal: OrchestratorJournal, signal: AbortSignal, clock: VirtualClock, agent: Agent) {
+  constructor(
+    begun: StartedSaga,
+    journal: OrchestratorJournal,
+    signal: AbortSignal,
+    clock: VirtualClock,
+    agent: Agent,
+  ) {
     this.clock = clock;
     this.begun = begun;
     this.journal = journal;
@@ -42,21 +48,21 @@ export class SagaRun {
     this.deadline = (decided?.at ?? begun.since) + begun.workflow.deadline_ms;
   }
 
-  async run(): Promise<Ended> {
+  async run(): Promise<SagaResult> {
     const ended = await this.end();
     this.write('ended', '', '', JSON.stringify(ended));
     return ended;
   }
 
-  async end(): Promise<Ended> {
+  async end(): Promise<SagaResult> {
     try {
-      if (this.lines.some(({ written }) => written === 'bounced')) throw new NeedsPerson();
+      if (this.lines.some(({ written }) => written === 'bounced')) throw new EscalateToOwner();
       if (await this.forward()) return { state: 'success' };
       await this.backward();
       const isAccepted = this.steps.some(({ step }) => this.of(step).isAccepted);
       return { state: isAccepted ? 'partially_resolved' : 'compensated' };
     } catch (error) {
-      if (!(error instanceof NeedsPerson)) throw error;
+      if (!(error instanceof EscalateToOwner)) throw error;
       const open = this.steps.filter((each) => hasEffect(each) && isOpen(this.of(each.step))).map(({ step }) => step);
       return { state: 'escalated', open };
     }
@@ -86,7 +92,7 @@ export class SagaRun {
     for (let tries = 1; ; tries++) {
       if (isUnknown && (await this.isSettled(step, tries > retries.attempts))) return;
       if (tries > retries.attempts) {
-        if (isUnknown) throw new NeedsPerson();
+        if (isUnknown) throw new EscalateToOwner();
         return this.write('failed', name);
       }
       this.mustHaveTime();
@@ -130,7 +136,7 @@ export class SagaRun {
           break;
         case 'none':
           if (mayRepeat()) return false;
-          throw new NeedsPerson();
+          throw new EscalateToOwner();
         case 'unsure':
       }
     }
@@ -151,7 +157,7 @@ export class SagaRun {
     for (; ; await this.pause(step)) {
       this.mustHaveTime();
       const { kind } = await this.services.find(step.step);
-      if (kind === 'none') throw new NeedsPerson();
+      if (kind === 'none') throw new EscalateToOwner();
       if (kind === 'stands' || kind === 'reversed') return kind === 'reversed';
     }
   }
@@ -165,7 +171,7 @@ export class SagaRun {
       left.size > 0;
     ) {
       const next = this.nextToUndo([...left]);
-      if (next === undefined) throw new NeedsPerson();
+      if (next === undefined) throw new EscalateToOwner();
       left.delete(next);
       await this.undo(next);
     }
@@ -177,24 +183,26 @@ export class SagaRun {
 
   /** Returns a step that none of the others builds on. */
   nextToUndo(left: readonly ContractStep[]): ContractStep | undefined {
-    return left.find(({ step }) => !left.some((other) => builtOn(this.begun.workflow, other).includes(step)));
+    return left.find(
+      ({ step }) => !left.some((other) => transitiveDependencies(this.begun.workflow, other).includes(step)),
+    );
   }
 
   async undo(step: ContractStep): Promise<void> {
     const { step: name, compensation, retries } = step;
     const record = this.of(name);
-    if (compensation === undefined) throw new NeedsPerson();
+    if (compensation === undefined) throw new EscalateToOwner();
     for (let tries = 1; tries <= retries.attempts; tries++, await this.pause(step)) {
       this.mustHaveTime();
       const key = this.inverseKeyOf(name);
       if (this.clock.now - record.since > compensation.deadline_ms || !this.isRemembered(step, key))
-        throw new NeedsPerson();
+        throw new EscalateToOwner();
       this.write('intent', name, key);
       const response = await this.services.undo(name, key, record.id);
-      if (response.kind === 'refused') throw new NeedsPerson();
+      if (response.kind === 'refused') throw new EscalateToOwner();
       if (response.kind === 'done') return this.confirm(step);
     }
-    throw new NeedsPerson();
+    throw new EscalateToOwner();
   }
 
   /** An accepted inverse proves nothing, so the service is polled until the effect is gone. */
@@ -202,7 +210,7 @@ export class SagaRun {
     for (;;) {
       this.mustHaveTime();
       const found = await this.services.find(step.step);
-      if (found.kind === 'none') throw new NeedsPerson();
+      if (found.kind === 'none') throw new EscalateToOwner();
       if (found.kind === 'reversed' || found.kind === 'never') break;
       await this.pause(step);
     }
@@ -215,7 +223,7 @@ export class SagaRun {
     return this.begun.workflow.steps;
   }
 
-  get lines(): readonly Line[] {
+  get lines(): readonly StoredEntry[] {
     return this.journal.lines(this.begun.saga);
   }
 
@@ -246,7 +254,7 @@ export class SagaRun {
   }
 
   mustHaveTime(): void {
-    if (this.clock.now > this.deadline) throw new NeedsPerson();
+    if (this.clock.now > this.deadline) throw new EscalateToOwner();
   }
 
   async pause({ retries }: ContractStep): Promise<void> {

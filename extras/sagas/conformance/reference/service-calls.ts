@@ -16,7 +16,7 @@ export type PostResult =
  * The result of a GET. `stands` is an applied effect, `never` a final "not found", and `not yet` a provisional one. `unsure` means to ask again, and
  * `none` that this service cannot say.
  */
-export type Found =
+export type StatusResult =
   | { readonly kind: 'stands'; readonly id: string }
   | { readonly kind: 'reversed' | 'never' | 'not yet' | 'unsure' | 'none' };
 
@@ -44,7 +44,7 @@ export class ServiceCalls {
     return this.post(`${encodeURIComponent(step)}/inverse`, key, id === undefined ? {} : { id });
   }
 
-  async find(step: string): Promise<Found> {
+  async find(step: string): Promise<StatusResult> {
     const answer = await this.ask(encodeURIComponent(step));
     if (answer === undefined) return { kind: 'unsure' };
     const { status, body } = answer;

@@ -1,5 +1,5 @@
 /** Folds the journal entries of one step into its status, for the reference orchestrator. */
-import type { Line } from './journal.ts';
+import type { StoredEntry } from './journal.ts';
 
 export interface StepRecord {
   /** `begun` means that there is an intent and no result, and `unknown` that no response came. */
@@ -12,13 +12,13 @@ export interface StepRecord {
 
 const UNTOUCHED: StepRecord = { is: 'untouched', id: undefined, since: 0, isAccepted: false };
 
-export function recordOf(lines: readonly Line[], step: string): StepRecord {
+export function recordOf(lines: readonly StoredEntry[], step: string): StepRecord {
   let record = UNTOUCHED;
   for (const line of lines) if (line.step === step) record = after(record, line);
   return record;
 }
 
-function after(record: StepRecord, { written, detail, at }: Line): StepRecord {
+function after(record: StepRecord, { written, detail, at }: StoredEntry): StepRecord {
   switch (written) {
     case 'intent':
       return record.is === 'untouched' ? { ...record, is: 'begun', since: at } : record;

@@ -12,7 +12,7 @@ import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
  */
 type Fault = (typeof MODEL_CHECKED_FAULTS)[number];
 
-export const MOST_ALLOWED = 15;
+export const MAX_FAULT_BUDGET = 15;
 const NOTHING = 'none';
 /** These values of `reply-loss` say which replies of the decision log may be lost: none, those to writes, or all. */
 const REPLIES: Readonly<Record<string, CompositeBounds['lostReplies']>> = {
@@ -28,9 +28,9 @@ const USUAL_FAULTS = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { usual } }) =
 ).join();
 
 /** Parses a list such as `stop=1,replica`. The result has only the named faults, and all others do not happen. */
-export function allowedFrom(text: string): Parsed<Partial<CompositeBounds>> {
+export function parseAllowOption(text: string): Parsed<Partial<CompositeBounds>> {
   const items = text === NOTHING ? [] : text.split(',').map((item) => item.trim());
-  const usual = items.includes(USUAL) ? allowedFrom(USUAL_FAULTS) : parsed({});
+  const usual = items.includes(USUAL) ? parseAllowOption(USUAL_FAULTS) : parsed({});
   if (!usual.ok) return usual;
   let bounds: Partial<CompositeBounds> = {};
   for (const item of items.filter((each) => each !== USUAL)) {
@@ -38,8 +38,8 @@ export function allowedFrom(text: string): Parsed<Partial<CompositeBounds>> {
     const fault = MODEL_CHECKED_FAULTS.find((each) => each.name === name);
     if (fault === undefined) return refused('', notExplored(name), `use ${namesOf()}, ${USUAL} or ${NOTHING}`);
     if (fault.bound.limits in bounds) return refused('', `${name} is named twice`, 'leave one of them out');
-    const bound = more.length > 0 ? undefined : boundFrom(fault, value);
-    if (bound === undefined) return refused('', `${item} is not possible`, `use ${formOf(fault)}`);
+    const bound = more.length > 0 ? undefined : parseFaultBound(fault, value);
+    if (bound === undefined) return refused('', `${item} is not possible`, `use ${allowItemSyntax(fault)}`);
     bounds = { ...bounds, ...bound };
   }
   return parsed({ ...usual.value, ...bounds });
@@ -53,10 +53,10 @@ function notExplored(name: string): string {
 }
 
 /** Parses what follows the `=` of one fault. Without a value, a budget is 1, a switch is on, and all replies may be lost. */
-export function boundFrom({ bound }: Fault, value: string | undefined): Partial<CompositeBounds> | undefined {
+export function parseFaultBound({ bound }: Fault, value: string | undefined): Partial<CompositeBounds> | undefined {
   switch (bound.kind) {
     case 'number':
-      return /^\d{1,2}$/.test(value ?? '1') && Number(value ?? 1) <= MOST_ALLOWED
+      return /^\d{1,2}$/.test(value ?? '1') && Number(value ?? 1) <= MAX_FAULT_BUDGET
         ? { [bound.limits]: Number(value ?? 1) }
         : undefined;
     case 'switch':
@@ -72,17 +72,17 @@ export function boundFrom({ bound }: Fault, value: string | undefined): Partial<
 }
 
 /** Returns the options with which `finality verify` uses these bounds. */
-export function boundOptions(bounds: Partial<CompositeBounds>): string[] {
+export function verifyOptionsForBounds(bounds: Partial<CompositeBounds>): string[] {
   const { composites = 1, logAccess = 'atomic' } = bounds;
   return [
-    `--allow ${allowedText(bounds)}`,
+    `--allow ${allowOptionValue(bounds)}`,
     ...(composites === 1 ? [] : [`--composites ${composites}`]),
     ...(logAccess === 'atomic' ? [] : [`--log-access ${logAccess}`]),
   ];
 }
 
 /** Prints bounds as a list that `parseAllowOption` parses. */
-export function allowedText(bounds: Partial<CompositeBounds>): string {
+export function allowOptionValue(bounds: Partial<CompositeBounds>): string {
   const items = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { limits } }) => {
     const value = bounds[limits];
     if (value === undefined || value === FAULT_FREE[limits]) return [];
@@ -92,16 +92,16 @@ export function allowedText(bounds: Partial<CompositeBounds>): string {
 }
 
 /** Returns the names of the faults that these bounds allow at least once. */
-export const allowedNames = (bounds: CompositeBounds): readonly string[] =>
+export const allowedFaultNames = (bounds: CompositeBounds): readonly string[] =>
   MODEL_CHECKED_FAULTS.filter(({ bound: { limits } }) => bounds[limits] !== FAULT_FREE[limits]).map(({ name }) => name);
 
 const namesOf = (): string => MODEL_CHECKED_FAULTS.map(({ name }) => name).join(', ');
 
 /** Returns the syntax of one fault's item, for an error message or a help text. */
-export function formOf({ name, bound: { kind } }: Fault): string {
+export function allowItemSyntax({ name, bound: { kind } }: Fault): string {
   switch (kind) {
     case 'number':
-      return `${name}=N, with N from 0 to ${MOST_ALLOWED}`;
+      return `${name}=N, with N from 0 to ${MAX_FAULT_BUDGET}`;
     case 'switch':
       return `${name}, or ${name}=0`;
     case 'replies':
@@ -114,7 +114,7 @@ export function formOf({ name, bound: { kind } }: Fault): string {
 }
 
 /** Returns the table of all faults for the help text. */
-export function allowanceLines(): readonly string[] {
+export function allowOptionHelpLines(): readonly string[] {
   const width = Math.max(...MODEL_CHECKED_FAULTS.map(({ name }) => name.length));
   const rows = MODEL_CHECKED_FAULTS.map(({ name, about, bound: { kind, note } }) => {
     const form = { number: '=N', switch: '', replies: '=…' }[kind];

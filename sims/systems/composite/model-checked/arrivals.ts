@@ -3,13 +3,18 @@
  * refuses, whether the store is down. So one message can arrive as several events, and the model checker tries each of them.
  * This file lists these events for a message to a child and for an access to the log, as far as the bounds allow them.
  */
-import { childEventOf, refusalOf } from '../../../../model/composite/received-events.ts';
+import { childEventOf, refusedFormOfEvent } from '../../../../model/composite/received-events.ts';
 import { isRetry } from '../../../../model/composite/retries.ts';
-import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
+import { hasPlaceholderSender } from '../../../../model/composite/unnamed-senders.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
-import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
+import {
+  type PresentedHandleKind,
+  VERIFICATION_BY_PRESENTED_HANDLE,
+  type Verification,
+  WRONG_PRESENTED_HANDLES,
+} from '../../../../model/names.ts';
 import type { CompositeMessage, LogAccess } from '../../../../model/outputs.ts';
-import type { AccessOutcome, Caller, LogEvent } from '../../../model-checker/assembly.ts';
+import type { AccessOutcome, LogCaller, LogEvent } from '../../../model-checker/assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { ENOUGH_HAVE_PROMISED } from './spontaneous-events.ts';
 
@@ -28,11 +33,11 @@ export function eventsAtChild(
   isChildEdited: boolean,
 ): readonly EventObject[] {
   // A message that a draft file sends to a named receiver has a placeholder as its sender, and arrives unchanged.
-  if (hasUnnamedSender(message)) return [message];
+  if (hasPlaceholderSender(message)) return [message];
   if (message.type === 'PREPARE') return prepareEvents(isRetry(message), bounds, handle, isChildEdited);
   const accepted = childEventOf(message);
   if (message.type !== 'ATTEMPT' && message.type !== 'COMPENSATE') return [accepted];
-  const refused = refusalOf(accepted);
+  const refused = refusedFormOfEvent(accepted);
   if (message.type === 'ATTEMPT' && handle !== 'ok') return [refused];
   return bounds.refusals ? [accepted, refused] : [accepted];
 }
@@ -44,8 +49,11 @@ function prepareEvents(
   handle: Verification | 'revoked',
   isChildEdited: boolean,
 ): readonly EventObject[] {
-  // `PRESENTATIONS` gives, for each wrong handle or effect that an attacker may present, the result of a correct verification.
-  const attacks = bounds.attacks > 0 ? WRONG_PRESENTATIONS.map((wrong) => prepare(PRESENTATIONS[wrong], wrong)) : [];
+  // `VERIFICATION_BY_PRESENTED_HANDLE` gives, for each wrong handle or effect that an attacker may present, the result of a correct verification.
+  const attacks =
+    bounds.attacks > 0
+      ? WRONG_PRESENTED_HANDLES.map((wrong) => prepare(VERIFICATION_BY_PRESENTED_HANDLE[wrong], wrong))
+      : [];
   const storeDown = bounds.storeDown ? [prepare(STORE_DOWN, 'bound')] : [];
   if (handle === 'revoked')
     return [prepare(REVOKED, 'revoked handle'), ...(isChildEdited ? [...storeDown, ...attacks] : [])];
@@ -65,7 +73,7 @@ function prepareEvents(
  */
 const prepare = (
   verification: Verification,
-  presented: Presentation,
+  presented: PresentedHandleKind,
   act: 'accepted' | 'refused' | 'at_once' = 'accepted',
 ) => ({ type: 'PREPARE', verification, act, presented });
 
@@ -81,7 +89,7 @@ interface LogCircumstances {
 /** The suffix of a COMMIT says what a log that checks could object to. An `unproven` one lacks some promises. */
 export function eventsAtLog(
   access: LogAccess,
-  caller: Caller,
+  caller: LogCaller,
   { isRevoked, logChecksVotes, hasReplica }: LogCircumstances,
 ): readonly LogEvent[] {
   const atEachNode = (type: string): readonly LogEvent[] =>

@@ -5,20 +5,24 @@
  */
 
 import { machineWithMessageObservations } from '../../../../model/composite/added-messages.ts';
-import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
+import { type Fold, foldsOfDraft, legCountBoundsOf, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { minPostsOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { editedMachines, machineOf, startOfChild } from '../../../../model/composite/machines.ts';
+import { editedMachines, initialStateOfChild, machineOf } from '../../../../model/composite/machines.ts';
 import { PROMISED } from '../../../../model/composite/promise-status.ts';
-import { legEvent } from '../../../../model/composite/received-events.ts';
-import { chartTellsRetriesApart, firstAttemptOf, tableTellsRetriesApart } from '../../../../model/composite/retries.ts';
-import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
+import { legEventOfMessage } from '../../../../model/composite/received-events.ts';
+import {
+  chartTellsRetriesApart,
+  tableTellsRetriesApart,
+  withoutRetryFlag,
+} from '../../../../model/composite/retries.ts';
+import { hasPlaceholderSender } from '../../../../model/composite/unnamed-senders.ts';
 import { eventKey } from '../../../../model/machine/setup.ts';
-import { addresseesOf, type CompositeMessage, type Group } from '../../../../model/outputs.ts';
+import { type ChildGroup, type CompositeMessage, childGroupsOfOrder } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
-import { SECOND } from '../../../composite/engine-observation-ids.ts';
-import type { Assembly, ChildKind, Count, Fact, MachineRole } from '../../../model-checker/assembly.ts';
+import { SECOND_COORDINATOR_NAME } from '../../../composite/engine-observation-ids.ts';
+import type { Assembly, ChildKind, Fact, MachineRole, TaggedChildCount } from '../../../model-checker/assembly.ts';
 import { eventsAtChild, eventsAtLog, outcomesOfAccess } from './arrivals.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { compositeObserver } from './observer.ts';
@@ -26,7 +30,7 @@ import { sequenceOfLegsMatters } from './sequence-of-legs.ts';
 import { budgetsOf, ENOUGH_HAVE_PROMISED, hasOperator, spontaneousEvents } from './spontaneous-events.ts';
 
 /** The groups of the children that are not optional. */
-export const REQUIRED: readonly Group[] = ['preparing', 'unprepared'];
+export const REQUIRED_CHILD_GROUPS: readonly ChildGroup[] = ['preparing', 'unprepared'];
 
 /** Returns the tags of a child that has voted yes. In a draft file, a child may also vote that it has nothing to post. */
 export const promiseTags = ({ written }: Draft): readonly string[] =>
@@ -67,7 +71,7 @@ export function compositeRules(
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
   // A fold is a condition on all children, such as "every child has voted yes", with the event that the head then gets. Each becomes a fact
   // and a trigger.
-  const folds = foldsIn(draft, joinRule);
+  const folds = foldsOfDraft(draft, joinRule);
   const promisesNeeded = minPostsOf(joinRule, groups.filter((group) => group === 'preparing').length);
   const enoughHavePromised: Fact = {
     name: ENOUGH_HAVE_PROMISED,
@@ -78,30 +82,30 @@ export function compositeRules(
   const logChecksVotes = rules.commitGuard === 'log_checks_votes' || edited.includes('log');
   // Where no child can tell a retry from the first message, the two count as one message, which saves states.
   const keepsRetries = tellsRetriesApart(draft);
-  // A message that a draft file sends to a named receiver (`hasUnnamedSender`) stays as it is.
+  // A message that a draft file sends to a named receiver (`hasPlaceholderSender`) stays as it is.
   const asSeenByChild = (message: CompositeMessage): CompositeMessage =>
-    keepsRetries || hasUnnamedSender(message) ? message : firstAttemptOf(message);
+    keepsRetries || hasPlaceholderSender(message) ? message : withoutRetryFlag(message);
   return {
     children: kinds.length,
     heads: bounds.secondCoordinator || bounds.composites === 2 ? 2 : 1,
     composites: bounds.composites,
     sharedRegister: rules.cdlKey === 'id' && bounds.composites === 2,
-    endsWhateverIsPending: rules.decisionFor === 'whatever_is_pending',
+    sinkMisappliesDecisions: rules.decisionFor === 'whatever_is_pending',
     kinds,
     edited,
     sequenceOfLegsMatters: sequenceOfLegsMatters(draft),
-    partyNames: { second: SECOND },
+    partyNames: { second: SECOND_COORDINATOR_NAME },
     timers: timersOf(draft),
     facts: [...folds.map((fold) => factOf(fold, groups)), enoughHavePromised],
     triggers: folds.map(({ event }) => ({ fact: eventKey(event), event })),
     budgets: budgetsOf(bounds),
     ...(bounds.losses > 0 ? { loss: 'losses' } : {}),
     spontaneous: spontaneousEvents(draft, act, bounds),
-    recipientsOf: addresseesOf,
+    recipientsOf: childGroupsOfOrder,
     messageKey: (message, to) => JSON.stringify(to === 'child' ? asSeenByChild(message) : message),
     eventsAtChild: (message, { verification }, isRevoked) =>
       eventsAtChild(asSeenByChild(message), bounds, isRevoked ? 'revoked' : verification, edited.includes('child')),
-    eventsAtLeg: (message) => [legEvent(message)],
+    eventsAtLeg: (message) => [legEventOfMessage(message)],
     logAccess: bounds.logAccess,
     eventsAtLog: (access, caller, isRevoked) =>
       eventsAtLog(access, caller, { isRevoked, logChecksVotes, hasReplica: bounds.replica }),
@@ -131,7 +135,7 @@ function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBound
   const preparing = children.filter((child) => groupOf(child) === 'preparing').length;
   const ofFirstComposite = children.map((child, index): ChildKind => {
     // A first or last child with a machine of its own begins in another state than 0, in the table that all share.
-    const start = startOfChild(draft, index, preparing);
+    const start = initialStateOfChild(draft, index, preparing);
     return {
       group: groupOf(child),
       verification: child.verification,
@@ -148,11 +152,11 @@ function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBound
  * some child must have each tag in `needs`, `least.count` children one of `least.tags`, and every optional child one of
  * `optionalTags`. A *tag* is a label on a state of a machine.
  */
-function factOf(fold: Fold, groups: readonly Group[]): Fact {
-  const over: readonly Group[] = fold.over === 'preparing' ? ['preparing'] : REQUIRED;
+function factOf(fold: Fold, groups: readonly ChildGroup[]): Fact {
+  const over: readonly ChildGroup[] = fold.over === 'preparing' ? ['preparing'] : REQUIRED_CHILD_GROUPS;
   const all = groups.filter((group) => over.includes(group)).length;
   const optional = groups.filter((group) => group === 'optional').length;
-  const counts: Count[] = [{ tags: fold.tags, ...boundsOf(fold.quantifier, all), over }];
+  const counts: TaggedChildCount[] = [{ tags: fold.tags, ...legCountBoundsOf(fold.quantifier, all), over }];
   for (const tag of fold.needs ?? []) counts.push({ tags: [tag], from: 1, to: all, over });
   if (fold.least !== undefined)
     counts.push({ tags: fold.least.tags, from: Math.min(fold.least.count, all), to: all, over });

@@ -8,7 +8,7 @@ import { EXPECTED_VERDICTS } from '../../../../model/registry/index.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
-import { boundOptions } from './allow-option.ts';
+import { verifyOptionsForBounds } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { EXPLORED_MUTANTS, type ExploredMutant } from './mutants.ts';
 import { isStepProperty } from './observer.ts';
@@ -38,7 +38,11 @@ export function blindSpots(
     // TB is the property of time bounds.
     addReason(found, ['TB'], 'a lock that another composite holds needs a clock: finality sim judges it');
   if (rules.compensationHandle === 'unchecked' && bounds.attacks === 0)
-    addReason(found, ['BIND'], `an unchecked compensation shows only with ${boundOptions({ attacks: 1 }).join(' ')}`);
+    addReason(
+      found,
+      ['BIND'],
+      `an unchecked compensation shows only with ${verifyOptionsForBounds({ attacks: 1 }).join(' ')}`,
+    );
   if (mutation === undefined) return found;
   const { id } = mutation;
   // The registry says which properties catch each mutation.
@@ -72,7 +76,7 @@ function missingOptions(mutant: ExploredMutant, draft: Draft, act: Act, bounds: 
     isAllowed(key as keyof CompositeBounds, wanted, bounds),
   );
   // The hint lists all faults of the mutant and not only the missing ones, because `--allow` replaces the defaults.
-  const options = isVisible ? [] : boundOptions(mutant.bounds);
+  const options = isVisible ? [] : verifyOptionsForBounds(mutant.bounds);
   const required = act.children.filter((child) => groupOf(child) !== 'optional').length;
   const neededChildren = mutant.children ?? USUAL_CHILDREN;
   if (required < neededChildren) options.push(`--children ${neededChildren}`);

@@ -6,7 +6,7 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { propertySet } from '../../../../properties/property-set.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
-import { type Act, childAt } from '../../../composite/act.ts';
+import { type Act, childNameAtIndex } from '../../../composite/act.ts';
 import type { ExplorationContext } from '../../../model-checker/no-return/context.ts';
 import { StateSpace } from '../../../model-checker/successors/state-space.ts';
 import { isRequired } from '../required.ts';
@@ -31,7 +31,7 @@ export function compositeContext(draft: Draft, act: Act, bounds: CompositeBounds
   };
   return {
     space,
-    nameOf: (child) => childAt(act, child),
+    nameOf: (child) => childNameAtIndex(act, child),
     required,
     isUnbudgetedFault: ({ name, observations }) =>
       FAULTY_DELIVERY.test(name) || observations.some(({ id }) => isLostAnswer(id)),

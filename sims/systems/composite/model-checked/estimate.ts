@@ -4,10 +4,10 @@
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Property } from '../../../../properties/property.ts';
-import { type Act, groupOf, resized } from '../../../composite/act.ts';
+import { type Act, actWithPreparingCopies, groupOf } from '../../../composite/act.ts';
 import { PLAIN_SEARCH } from '../../../model-checker/search/options.ts';
-import { exploring } from '../../../model-checker/search/search.ts';
-import type { Slices } from '../../../model-checker/slices.ts';
+import { searchingStates } from '../../../model-checker/search/search.ts';
+import type { InterruptibleWork } from '../../../model-checker/slices.ts';
 import { type Reductions, StateSpace } from '../../../model-checker/successors/state-space.ts';
 import { compositeAssembly } from './assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
@@ -32,7 +32,7 @@ export function* estimatingIfTooLarge(
   bounds: CompositeBounds,
   properties: readonly Property[],
   options: Reductions & { readonly symmetry: boolean; readonly mostBytes: number },
-): Slices<Estimate | undefined> {
+): InterruptibleWork<Estimate | undefined> {
   const preparing = act.children.filter((child) => groupOf(child) === 'preparing').length;
   if (preparing < MIN_CHILDREN) return undefined;
   const sizes: number[] = [];
@@ -41,8 +41,11 @@ export function* estimatingIfTooLarge(
     [3, []],
     [2, properties],
   ] as const) {
-    const space = new StateSpace(compositeAssembly(draft, resized(act, children), bounds, monitors), options);
-    const explored = yield* exploring(space, {
+    const space = new StateSpace(
+      compositeAssembly(draft, actWithPreparingCopies(act, children), bounds, monitors),
+      options,
+    );
+    const explored = yield* searchingStates(space, {
       ...PLAIN_SEARCH,
       symmetry: options.symmetry,
       mostStates: MAX_SAMPLE_STATES,

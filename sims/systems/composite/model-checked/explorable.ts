@@ -7,10 +7,10 @@ import { type Parsed, parsed } from '../../../../model/input.ts';
 import { monitorSettingsFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, actSchema } from '../../../composite/act.ts';
-import type { Explorable } from '../../../model-checker/explorer/explorable.ts';
+import type { ExplorerInput } from '../../../model-checker/explorer/explorable.ts';
 import { fairnessOf } from '../fairness.ts';
 import { isRequired } from '../required.ts';
-import { allowedFrom } from './allow-option.ts';
+import { parseAllowOption } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { compositeContext } from './context.ts';
 import { searchableComposite } from './searchable.ts';
@@ -36,7 +36,7 @@ export function compositeExplorable(
   act: Act,
   bounds: CompositeBounds,
   { onlyActingChild, assumed }: Pick<StoredSetting, 'onlyActingChild' | 'assumed'> = {},
-): Explorable {
+): ExplorerInput {
   const searchable = searchableComposite(draft, act, bounds, onlyActingChild);
   return {
     system: {
@@ -65,6 +65,6 @@ export function compositeBounds({
   logAccess,
   composites = 1,
 }: Omit<StoredSetting, 'act'>): Parsed<CompositeBounds> {
-  const allowed = allowedFrom(allow);
+  const allowed = parseAllowOption(allow);
   return allowed.ok ? parsed({ ...FAULT_FREE, ...allowed.value, logAccess, composites }) : allowed;
 }

@@ -1,5 +1,5 @@
 /** A search with all faults together is often too large. This file lists the combinations of a few faults, to be searched instead. */
-import { allowedFrom, allowedText } from './allow-option.ts';
+import { allowOptionValue, parseAllowOption } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
 function subsetsOf<Item>(items: readonly Item[], size: number): readonly (readonly Item[])[] {
@@ -8,10 +8,10 @@ function subsetsOf<Item>(items: readonly Item[], size: number): readonly (readon
 }
 
 /** Returns one set of bounds for each choice of `size` faults among those that `bounds` allows. A chosen fault keeps its budget. */
-export function faultSets(bounds: CompositeBounds, size: number): readonly CompositeBounds[] {
-  const faults = allowedText(bounds).split(',');
+export function faultCombinations(bounds: CompositeBounds, size: number): readonly CompositeBounds[] {
+  const faults = allowOptionValue(bounds).split(',');
   return subsetsOf(faults, size).flatMap((chosen) => {
-    const allowed = allowedFrom(chosen.join());
+    const allowed = parseAllowOption(chosen.join());
     return allowed.ok ? [{ ...FAULT_FREE, ...allowed.value }] : [];
   });
 }

@@ -74,6 +74,6 @@ export const EXPLORED_MUTANTS: readonly ExploredMutant[] = [
 ];
 
 /** Returns full bounds, in which only the mutant's faults may happen. */
-export function boundsOf({ bounds }: ExploredMutant): CompositeBounds {
+export function boundsOfMutant({ bounds }: ExploredMutant): CompositeBounds {
   return { ...FAULT_FREE, ...bounds };
 }

@@ -54,7 +54,12 @@ const NEEDS: Partial<Readonly<Record<PropertyId, Need>>> = {
 };
 
 /** Says why a property cannot be exercised within these bounds, or returns null if it can. */
-export function missingBound(id: PropertyId, bounds: CompositeBounds, act: Act, draft: Draft): string | null {
+export function whyBoundsCannotExercise(
+  id: PropertyId,
+  bounds: CompositeBounds,
+  act: Act,
+  draft: Draft,
+): string | null {
   const need = NEEDS[id];
   return need === undefined || need.isMet(bounds, act, draft) ? null : `comes up only with ${need.option}`;
 }

@@ -7,9 +7,9 @@ import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
 import { noReturnOfTrace } from '../../../model-checker/no-return/point-of-no-return.ts';
-import type { NoReturn } from '../../../run/timeline/no-return.ts';
+import type { PointOfNoReturn } from '../../../run/timeline/no-return.ts';
 import { compositeContext } from './context.ts';
-import { asExploration } from './simulated-run.ts';
+import { simulatedRunForModelChecker } from './simulated-run.ts';
 
 const MAX_CHILDREN = 4;
 /** So many steps may be tried to find the run in the state space, and then to find good ends from its states. */
@@ -24,13 +24,13 @@ export function compositeNoReturn(
   act: Act,
   scenario: CompositeScenario,
   trace: readonly Observation[],
-): NoReturn {
+): PointOfNoReturn {
   const { length } = act.children;
   if (trace.at(-1)?.type === 'bound.passed')
     return { unknown: 'a time bound was missed, and it is searched for in an exploration, which has no clock' };
   if (length > MAX_CHILDREN)
     return { unknown: `it is searched for with up to ${MAX_CHILDREN} children, and this schedule has ${length}` };
-  const explored = asExploration(draft, act, scenario, trace);
+  const explored = simulatedRunForModelChecker(draft, act, scenario, trace);
   const find = (replica: boolean) =>
     noReturnOfTrace(
       compositeContext(draft, explored.act, { ...explored.bounds, replica }),

@@ -12,7 +12,7 @@ import { PROPERTIES } from '../../../../properties/registry.ts';
 import { registrySteps } from '../../../../properties/registry-steps.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
 import { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import { EngineObservationIds, SECOND, SIDE } from '../../../composite/engine-observation-ids.ts';
+import { EngineObservationIds, SECOND_COORDINATOR_NAME, SIDE } from '../../../composite/engine-observation-ids.ts';
 import { CAS_ABORT, CAS_COMMIT, READ } from '../../../composite/log-accesses.ts';
 import type { MonitorResult, ObservationId, ObservationSource, Observer } from '../../../model-checker/observer.ts';
 
@@ -97,10 +97,10 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     emitted: observationEncoder(compiled),
     forGroup: (id, group) => {
       if (group === 'preparing') return id;
-      return group === 'optional' ? compiled.aboutOptional(id) : compiled.aboutUnprepared(id);
+      return group === 'optional' ? compiled.idAboutOptionalChild(id) : compiled.idAboutPostOnlyChild(id);
     },
     // If two composites share a register of the log, a write of one is foreign to the other.
-    asForeignWrite: (id) => compiled.foreign(id),
+    asForeignWrite: (id) => compiled.idAsForeignWrite(id),
     // Each of the two is `NOT_OBSERVED` unless the event is that kind of message.
     delivered: (event) => [engineIds.decisionReceived(event), engineIds.prepareReceived(event)],
     fired: (party, timer) => engineIds.timerFired(SIDES[party], timer),
@@ -127,7 +127,7 @@ function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
       cache?.set(body, id);
     }
     // `SECOND_HEAD` is the model checker's number for the second coordinator, and `SECOND_COORDINATOR_NAME` is its name in a trace.
-    return head === SECOND_HEAD ? compiled.bySecond(id, SECOND) : id;
+    return head === SECOND_HEAD ? compiled.idBySecondCoordinator(id, SECOND_COORDINATOR_NAME) : id;
   };
 }
 

@@ -1,9 +1,9 @@
 /** This file hands a composite to the model checker. It also builds the plain composite that is searched if the user gives none. */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { type Act, childAt } from '../../../composite/act.ts';
-import type { Searchable } from '../../../model-checker/assembly.ts';
-import { allowedText } from './allow-option.ts';
+import { type Act, childNameAtIndex } from '../../../composite/act.ts';
+import type { ModelWithinBounds } from '../../../model-checker/assembly.ts';
+import { allowOptionValue } from './allow-option.ts';
 import { compositeAssembly } from './assembly.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import type { ComparisonSetting } from './settings.ts';
@@ -40,21 +40,21 @@ export function searchableComposite(
   act: Act,
   bounds: CompositeBounds,
   onlyActingChild?: number,
-): Searchable & { readonly stored: object } {
+): ModelWithinBounds & { readonly stored: object } {
   const { logAccess, composites } = bounds;
   const restriction = onlyActingChild === undefined ? {} : { onlyActingChild };
   return {
     setting: { act, bounds },
     stored: {
       act,
-      allow: allowedText(bounds),
+      allow: allowOptionValue(bounds),
       logAccess,
       ...(composites === 2 && { composites }),
       ...restriction,
       ...storedDishonesty(draft),
     },
     assembly: (properties) => compositeAssembly(draft, act, bounds, properties),
-    nameOf: (child) => childAt(act, child),
+    nameOf: (child) => childNameAtIndex(act, child),
     ...restriction,
   };
 }

@@ -5,7 +5,7 @@
 import type { Act } from '../../../composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
 import type { CompositeScenario, Faults } from '../../../composite/scenario.ts';
-import { type Sample, sampling } from '../../../run/campaign/sample.ts';
+import { makingSampleRuns, type Sample } from '../../../run/campaign/sample.ts';
 import type { AnyScenario } from '../../../system.ts';
 import type { CompositeSystem } from '../system.ts';
 import type { CompositeBounds } from './bounds.ts';
@@ -26,7 +26,7 @@ export function inSeededRuns(
   const within = (scenarios: readonly CompositeScenario[]) =>
     scenarios.map((each) => withoutExcludedFaults(each, bounds));
   const planOf = (scenarios: readonly CompositeScenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
-  return sampling(system, [
+  return makingSampleRuns(system, [
     { plan: planOf(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },
     { plan: planOf(LEGAL_STOP_SCENARIOS), runs: Math.floor(runs / 3) },
   ]);

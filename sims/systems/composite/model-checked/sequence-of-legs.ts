@@ -4,7 +4,7 @@
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines, type MachineKind, machineOf } from '../../../../model/composite/machines.ts';
-import { type ClosedMachine, eventOfRow, isClosed } from '../../../../model/machine/closed-machine.ts';
+import { type CompleteTable, eventOfRow, isCompleteTable } from '../../../../model/machine/complete-table.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 
@@ -18,9 +18,9 @@ const COMMUTING: readonly ObservationBody['type'][] = ['prepare.sent', 'decision
 const REPEATED: readonly ObservationBody['type'][] = ['prepare.sent', 'decision.sent'];
 
 /** Returns the machine's table with every row computed. A row is a tuple of its index, the next state and the outputs. */
-function tableOf(draft: Draft, kind: MachineKind): ClosedMachine {
+function tableOf(draft: Draft, kind: MachineKind): CompleteTable {
   const source = machineOf(draft, kind);
-  return isClosed(source) ? source : new MachineTable(source).closed();
+  return isCompleteTable(source) ? source : new MachineTable(source).toCompleteTable();
 }
 
 /** Returns all orders that a leg can get: those that the head or the operator can `tell`, and CRASH, which the engine itself sends. */
@@ -32,7 +32,7 @@ function ordersOf(draft: Draft): ReadonlySet<string> {
 }
 
 /** Whether two legs may make observations on this order whose sequence a monitor could notice. */
-function reportsDiffer(leg: ClosedMachine, order: string): boolean {
+function reportsDiffer(leg: CompleteTable, order: string): boolean {
   const reported = leg.rows
     .filter(([row]) => leg.alphabet[eventOfRow(leg, row)]?.type === order)
     .flatMap(([, , outputs]) => outputs.flatMap((output) => (output.type === 'observe' ? [output.observation] : [])));

@@ -3,7 +3,7 @@
  * they exercise every property that a single step can violate, and they cost less than one search with all faults at once.
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { allowedNames, allowedText } from './allow-option.ts';
+import { allowedFaultNames, allowOptionValue } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
 export interface ComparisonSetting {
@@ -16,13 +16,13 @@ export interface ComparisonSetting {
 }
 
 /** Whether the decision of one composite can reach the children of another. */
-export const mixesComposites = ({ rules }: Draft): boolean =>
+export const canDecisionReachOtherComposite = ({ rules }: Draft): boolean =>
   rules.cdlKey === 'id' || rules.decisionFor === 'whatever_is_pending';
 
 /** Replies to writes may be lost, so that a party does not know whether its write has won. */
 const LOST_REPLIES = { lostReplies: 'of writes' } as const;
 
-export const SETTINGS: readonly ComparisonSetting[] = [
+export const COMPARISON_SETTINGS: readonly ComparisonSetting[] = [
   { name: 'nothing goes wrong', bounds: {} },
   { name: 'lost replies to writes, a crash of the coordinator', bounds: { ...LOST_REPLIES, coordinatorCrashes: 1 } },
   { name: 'a crash of a child', bounds: { childCrashes: 1 } },
@@ -41,7 +41,7 @@ export const SETTINGS: readonly ComparisonSetting[] = [
   {
     name: 'another list under the same id',
     bounds: { composites: 2 },
-    when: mixesComposites,
+    when: canDecisionReachOtherComposite,
   },
   { name: 'two acts of a rogue', bounds: { rogueActs: 2 }, when: ({ rules }) => rules.coordinator === 'rogue' },
 ];
@@ -51,12 +51,12 @@ export function settingsFor(
   drafts: readonly Draft[],
   allowed: CompositeBounds | undefined,
 ): readonly ComparisonSetting[] {
-  if (allowed === undefined) return SETTINGS.filter(({ when }) => when === undefined || drafts.some(when));
+  if (allowed === undefined) return COMPARISON_SETTINGS.filter(({ when }) => when === undefined || drafts.some(when));
   // A second composite, a third child and an access in three steps are no faults, so `--allow` does not rule them out.
   const hasOtherShape = ({ bounds, children }: ComparisonSetting): boolean =>
     (bounds.composites ?? bounds.logAccess ?? children) !== undefined;
   const isAllowed = ({ bounds }: ComparisonSetting): boolean =>
-    allowedNames({ ...FAULT_FREE, ...bounds }).every((name) => allowedNames(allowed).includes(name));
+    allowedFaultNames({ ...FAULT_FREE, ...bounds }).every((name) => allowedFaultNames(allowed).includes(name));
   const further = settingsFor(drafts, undefined).filter(hasOtherShape).filter(isAllowed);
-  return [{ name: `--allow ${allowedText(allowed)}`, bounds: allowed }, ...further];
+  return [{ name: `--allow ${allowOptionValue(allowed)}`, bounds: allowed }, ...further];
 }

@@ -6,7 +6,7 @@ import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Role } from '../../../../model/names.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
-import { SECOND } from '../../../composite/engine-observation-ids.ts';
+import { SECOND_COORDINATOR_NAME } from '../../../composite/engine-observation-ids.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
@@ -35,7 +35,7 @@ interface SimulatedRun {
   readonly trace: readonly Observation[];
 }
 
-export function asExploration(
+export function simulatedRunForModelChecker(
   draft: Draft,
   act: Act,
   scenario: CompositeScenario,
@@ -76,7 +76,7 @@ function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Co
     refusals: isRefused,
     storeDown: isRefused,
     atOnce: trace.some(({ type, party }) => type === 'posted' && !promised.has(party)),
-    secondCoordinator: trace.some(({ party }) => party === SECOND),
+    secondCoordinator: trace.some(({ party }) => party === SECOND_COORDINATOR_NAME),
     revocations: happened('revoked'),
     stops: happened('stopped'),
     operatorActs: happened('operator.act'),

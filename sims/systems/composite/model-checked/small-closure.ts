@@ -6,11 +6,11 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
-import { type Closure, checkingClosure } from '../../../model-checker/liveness/closure.ts';
-import type { Slices } from '../../../model-checker/slices.ts';
+import { type ClosureCheckResult, checkingClosure } from '../../../model-checker/liveness/closure.ts';
+import type { InterruptibleWork } from '../../../model-checker/slices.ts';
 import { fairnessOf } from '../fairness.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
-import { faultSets } from './fault-sets.ts';
+import { faultCombinations } from './fault-sets.ts';
 import { searchableComposite } from './searchable.ts';
 
 /** These faults need no budget, and all three settings allow them. */
@@ -24,7 +24,7 @@ const BASE_SETTINGS: readonly { readonly children: number; readonly bounds: Part
 ];
 
 /** In this setting a party may fail to reach the log while others can. It matters only if the draft lets that go on for ever (`owesNoAnswer`). */
-export const CUT_OFF = { children: 1, bounds: { unreachable: true } } as const;
+export const UNREACHABLE_LOG_SETTING = { children: 1, bounds: { unreachable: true } } as const;
 
 const MOST_STATES = 60_000;
 
@@ -34,7 +34,7 @@ const settingsText = (children: number): string =>
 
 export const SMALL_SETTINGS_TEXT = settingsText(2);
 export const smallSettingsText = (draft: Draft, act: Act): string =>
-  settingsText(Math.max(2, Math.min(countSpecialChildren(draft) + 1, act.children.length)));
+  settingsText(Math.max(2, Math.min(countChildrenWithOwnMachine(draft) + 1, act.children.length)));
 
 /** Shrinks an act to so many children that can prepare, and to one child of each other group. */
 export function smallerAct(act: Act, preparing: number): Act {
@@ -47,22 +47,22 @@ export function smallerAct(act: Act, preparing: number): Act {
  * A draft file may give the first and the last child a machine of their own, as a config (`open`) or as a start in the children's table
  * (`written`). Returns how many of the two have one.
  */
-export function countSpecialChildren({ written, open }: Draft): number {
+export function countChildrenWithOwnMachine({ written, open }: Draft): number {
   const ownMachines = { ...open?.charts, ...written?.starts };
   return [ownMachines.firstChild, ownMachines.lastChild].filter((machine) => machine !== undefined).length;
 }
 
 /** Returns how many children it takes to run every machine that these drafts have for a child. */
 export const countKindsOfChildren = (drafts: readonly Draft[]): number =>
-  Math.max(...drafts.map(countSpecialChildren)) + 1;
+  Math.max(...drafts.map(countChildrenWithOwnMachine)) + 1;
 
 /**
  * Returns the settings for a draft. Outages and losses are usually tried on a single child. If children have different
  * machines, a single child runs only one of them, so each of those faults also gets a setting with one child per machine.
  */
 function settingsOf(draft: Draft): typeof BASE_SETTINGS {
-  const cutOff = fairnessOf(draft).owesNoAnswer === true ? [CUT_OFF] : [];
-  const special = countSpecialChildren(draft);
+  const cutOff = fairnessOf(draft).owesNoAnswer === true ? [UNREACHABLE_LOG_SETTING] : [];
+  const special = countChildrenWithOwnMachine(draft);
   const faultsOfSingleChild =
     special === 0 ? [] : [{ logOutages: 1 }, { losses: 1 }, ...cutOff.map(({ bounds }) => bounds)];
   const settings = [
@@ -78,7 +78,11 @@ export const faultsOfSmallSettings = (draft: Draft): CompositeBounds =>
   Object.assign({ ...FAULT_FREE }, ...settingsOf(draft).map(({ bounds }) => bounds));
 
 /** Checks Theorem 2 in each setting, up to the first that violates it. The generator yields its progress. */
-export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
+export function checkingSmallSettings(
+  draft: Draft,
+  act: Act,
+  mostStates = MOST_STATES,
+): InterruptibleWork<ClosureCheckResult> {
   const settings = settingsOf(draft).map(({ children, bounds }) =>
     searchableComposite(draft, smallerAct(act, children), { ...FAULT_FREE, ...bounds }),
   );
@@ -90,11 +94,15 @@ export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_
  * fault, and the settings do so only for a single child. So each such pair of faults is also searched with two children. If
  * one of those searches is too large, the verdict of the small settings remains.
  */
-export function* checkingClosureWithoutProof(draft: Draft, act: Act, mostStates: number): Slices<Closure> {
+export function* checkingClosureWithoutProof(
+  draft: Draft,
+  act: Act,
+  mostStates: number,
+): InterruptibleWork<ClosureCheckResult> {
   const small = yield* checkingSmallSettings(draft, act, mostStates);
   const twoChildren = smallerAct(act, 2);
   if (small.verdict !== 'held' || twoChildren.children.length < 2) return small;
-  const withLoss = faultSets(faultsOfSmallSettings(draft), 2).filter(({ losses }) => losses > 0);
+  const withLoss = faultCombinations(faultsOfSmallSettings(draft), 2).filter(({ losses }) => losses > 0);
   const settings = withLoss.map((bounds) => searchableComposite(draft, twoChildren, bounds));
   const further = yield* checkingClosure(
     settings,

@@ -7,7 +7,7 @@ import type { Draft } from '../../../../model/composite/draft.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { ROGUE_RECEIPTS } from '../../../../model/outputs.ts';
 import type { Act } from '../../../composite/act.ts';
-import type { Assembly, Spontaneous } from '../../../model-checker/assembly.ts';
+import type { Assembly, SpontaneousEvent } from '../../../model-checker/assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
 
 /** The name of the fact that so many children have promised that COMMIT is justified (AMB-05, AMB-20). */
@@ -36,14 +36,14 @@ export const hasOperator = (draft: Draft, bounds: CompositeBounds): boolean =>
   bounds.operatorActs > 0 || hasSweeper(draft);
 
 /** The sweeper is an operator that tries to abort every composite. That is no fault and has no budget, so fairness requires it. */
-export const SWEEP: Spontaneous = {
+export const SWEEP: SpontaneousEvent = {
   name: 'the sweeper asks for ABORT',
   at: 'operator',
   event: event('INTERVENE', { act: 'abort' }),
 };
 
 /** A rogue coordinator may send any message, write either decision, and issue any receipt, whatever the votes are. */
-const ROGUE_ACTS: readonly Pick<Spontaneous, 'name' | 'at' | 'event'>[] = [
+const ROGUE_ACTS: readonly Pick<SpontaneousEvent, 'name' | 'at' | 'event'>[] = [
   ...['ask', 'commit', 'abort'].map(
     (act) => ({ name: `a rogue coordinator sends ${act}`, at: 'leg', event: event(`ROGUE.${act}`) }) as const,
   ),
@@ -56,11 +56,11 @@ const ROGUE_ACTS: readonly Pick<Spontaneous, 'name' | 'at' | 'event'>[] = [
 ];
 
 /** Returns the events that can happen within these bounds. A fault whose budget is 0 is left out. */
-export function spontaneousEvents(draft: Draft, act: Act, bounds: CompositeBounds): readonly Spontaneous[] {
+export function spontaneousEvents(draft: Draft, act: Act, bounds: CompositeBounds): readonly SpontaneousEvent[] {
   // A draft file may add lies of its own. Only the first coordinator is ever dishonest.
   const dishonestActs = [...(draft.rules.coordinator === 'rogue' ? ROGUE_ACTS : []), ...(draft.lies ?? [])];
-  const logReturns: Spontaneous = { name: 'the log is reachable again', at: 'log', effect: 'log up' };
-  const all: readonly Spontaneous[] = [
+  const logReturns: SpontaneousEvent = { name: 'the log is reachable again', at: 'log', effect: 'log up' };
+  const all: readonly SpontaneousEvent[] = [
     {
       name: 'the coordinator starts',
       at: 'head',

@@ -3,16 +3,16 @@
  * for any number of children: which children cannot exist, and which must. A proof is sound as long as a fold implies its condition. A count
  * of two or more implies only that there is one such child.
  */
-import { type Fold, foldsIn } from '../../../../model/composite/coordinator.ts';
+import { type Fold, foldsOfDraft } from '../../../../model/composite/coordinator.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type JoinRule, minPostsOf } from '../../../../model/composite/join-rule.ts';
-import type { Group } from '../../../../model/outputs.ts';
+import type { ChildGroup } from '../../../../model/outputs.ts';
 import type { ChildPattern, FactCondition } from '../../../prover/problem.ts';
-import { promiseTags, REQUIRED } from '../model-checked/assembly.ts';
+import { promiseTags, REQUIRED_CHILD_GROUPS } from '../model-checked/assembly.ts';
 
 /** This count stands for all children, however many there are. */
 const ALL = Number.MAX_SAFE_INTEGER;
-const PREPARING: readonly Group[] = ['preparing'];
+const PREPARING: readonly ChildGroup[] = ['preparing'];
 /** A fold with this condition may hold anywhere. */
 const IMPLIES_NOTHING: FactCondition = { none: [], some: [], isExact: false };
 
@@ -52,7 +52,7 @@ function quantified({ quantifier }: Fold, pattern: ChildPattern): FactCondition 
  */
 export function conditionOf(fold: Fold): FactCondition {
   const { tags, needs = [], least, optionalTags } = fold;
-  const groups = fold.over === 'preparing' ? PREPARING : REQUIRED;
+  const groups = fold.over === 'preparing' ? PREPARING : REQUIRED_CHILD_GROUPS;
   const parts = [
     HAS_PREPARING_CHILD,
     quantified(fold, { groups, tags }),
@@ -69,6 +69,6 @@ export function conditionOf(fold: Fold): FactCondition {
 
 /** The conditions are in the order of the model's facts. The folds come first, and the last fact is that enough children have promised. */
 export const conditionsOf = (draft: Draft, joinRule: JoinRule): readonly FactCondition[] => [
-  ...foldsIn(draft, joinRule).map(conditionOf),
+  ...foldsOfDraft(draft, joinRule).map(conditionOf),
   atLeast(minPostsOf(joinRule, ALL), { groups: PREPARING, tags: promiseTags(draft) }),
 ];

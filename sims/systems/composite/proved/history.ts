@@ -8,8 +8,8 @@
 import { LEG_ALPHABET } from '../../../../model/composite/coordinator-leg.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { PROMISED } from '../../../../model/composite/promise-status.ts';
-import { type ClosedMachine, stateOfRow } from '../../../../model/machine/closed-machine.ts';
-import type { Sending } from '../../../model-checker/assembly.ts';
+import { type CompleteTable, stateOfRow } from '../../../../model/machine/complete-table.ts';
+import type { RememberedMessageType } from '../../../model-checker/assembly.ts';
 
 /** The history is the bits of one integer, so only so many messages and so many orders are remembered. */
 const MOST_OF_EACH_KIND = 15;
@@ -18,7 +18,7 @@ const MOST_OF_EACH_KIND = 15;
  * Returns, for each type of message to all children, the states that its sender can have from then on. A row of the table is a tuple of its
  * index, the next state and the outputs.
  */
-function statesAfterSending(child: ClosedMachine): ReadonlyMap<string, ReadonlySet<number>> {
+function statesAfterSending(child: CompleteTable): ReadonlyMap<string, ReadonlySet<number>> {
   const byType = new Map<string, Set<number>>();
   for (const [, next, outputs] of child.rows)
     for (const output of outputs)
@@ -30,7 +30,7 @@ function statesAfterSending(child: ClosedMachine): ReadonlyMap<string, ReadonlyS
 }
 
 /** Returns the orders that the head can give to its legs (`tell`), and that the built-in legs do not know. */
-function addedOrders(head: ClosedMachine | undefined): readonly string[] {
+function addedOrders(head: CompleteTable | undefined): readonly string[] {
   const outputs = head?.rows.flatMap(([, , ofRow]) => ofRow) ?? [];
   const orders = new Set<string>(outputs.flatMap((output) => (output.type === 'tell' ? output.order : [])));
   return [...orders].filter((order) => !LEG_ALPHABET.some(({ type }) => type === order));
@@ -40,8 +40,8 @@ function addedOrders(head: ClosedMachine | undefined): readonly string[] {
  * `written` has the machines of a draft file, and has `starts` if the first or the last child has a machine of its own. A built-in draft
  * remembers nothing.
  */
-export function historyOf({ written }: Draft): {
-  readonly remembered: readonly Sending[];
+export function messagesToRemember({ written }: Draft): {
+  readonly remembered: readonly RememberedMessageType[];
   readonly statesOfSenders: readonly ReadonlySet<number>[];
 } {
   const { child, head } = written?.machines ?? {};
@@ -52,8 +52,8 @@ export function historyOf({ written }: Draft): {
   const orders = written?.starts === undefined ? [] : addedOrders(head).slice(0, MOST_OF_EACH_KIND);
   return {
     remembered: [
-      ...messages.map(([type]): Sending => ({ by: 'child', type })),
-      ...orders.map((type): Sending => ({ by: 'head', type })),
+      ...messages.map(([type]): RememberedMessageType => ({ by: 'child', type })),
+      ...orders.map((type): RememberedMessageType => ({ by: 'head', type })),
     ],
     statesOfSenders: messages.map(([, states]) => states),
   };

@@ -4,7 +4,13 @@
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { GHOST, hasPosted, isStarted, OF_EVERY_CHILD, UNCOUNTED } from '../../../../properties/composite/uncounted.ts';
+import {
+  canCloseWithoutCoordinator,
+  GHOST,
+  GROUPS_OF_NON_COUNTING_PROPERTIES,
+  hasPosted,
+  PER_CHILD_PREDICATES,
+} from '../../../../properties/composite/uncounted.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
@@ -15,11 +21,14 @@ import type { CompositeBounds } from '../model-checked/bounds.ts';
 import { plainAct } from '../model-checked/searchable.ts';
 import { isRequired } from '../required.ts';
 import { conditionsOf } from './conditions.ts';
-import { forViews } from './faults.ts';
-import { historyOf } from './history.ts';
+import { boundsForProver } from './faults.ts';
+import { messagesToRemember } from './history.ts';
 
 /** A claim states a property of one child, without counting children. It reads the *ghost*, a monitor that only remembers history. */
-const claim = (id: keyof typeof OF_EVERY_CHILD): ViewClaim => ({ id, holds: OF_EVERY_CHILD[id] as ViewClaim['holds'] });
+const claim = (id: keyof typeof PER_CHILD_PREDICATES): ViewClaim => ({
+  id,
+  holds: PER_CHILD_PREDICATES[id] as ViewClaim['holds'],
+});
 
 /** Atomicity holds vacuously until some child has posted. */
 const claimAboutPosts = (id: 'T1' | 'NoSplit'): ViewClaim => ({
@@ -32,7 +41,7 @@ const PREPARING_CHILDREN = 3;
 const OPTIONAL_CHILDREN = 1;
 
 /** Returns an act with the same join rule and a child of each kind. */
-export function everyKindOf({ joinRule, children }: Act): Act {
+export function actWithEveryKindOfChild({ joinRule, children }: Act): Act {
   const plain = plainAct(PREPARING_CHILDREN + 1, OPTIONAL_CHILDREN);
   const hasUnprepared = children.some((child) => groupOf(child) === 'unprepared');
   return {
@@ -49,9 +58,12 @@ export function everyKindOf({ joinRule, children }: Act): Act {
 
 export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): readonly Problem[] {
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
-  const { remembered, statesOfSenders } = historyOf(draft);
+  const { remembered, statesOfSenders } = messagesToRemember(draft);
   const modelWith = (faults: CompositeBounds): Problem => ({
-    assembly: (monitors) => ({ ...compositeAssembly(draft, act, forViews(faults, draft), monitors), remembered }),
+    assembly: (monitors) => ({
+      ...compositeAssembly(draft, act, boundsForProver(faults, draft), monitors),
+      remembered,
+    }),
     conditions: conditionsOf(draft, joinRule),
     hasOneChild: false,
     statesOfSenders,
@@ -67,8 +79,11 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
   const isProvable = (each: Property): boolean =>
     isRequired(each, draft) && !(each.id === 'A3' && bounds.logAccess === 'split');
   const atomicity = { ...modelWith(bounds), ghost: GHOST, claims: [claimAboutPosts('T1'), claimAboutPosts('NoSplit')] };
-  // Each list in `UNCOUNTED` has the ids of properties whose monitors count no children, and which are proved together.
-  const ofMonitors = UNCOUNTED.map((ids) => ({ ...modelWith(bounds), monitors: ids.map(property).filter(isProvable) }));
+  // Each list in `GROUPS_OF_NON_COUNTING_PROPERTIES` has the ids of properties whose monitors count no children, and which are proved together.
+  const ofMonitors = GROUPS_OF_NON_COUNTING_PROPERTIES.map((ids) => ({
+    ...modelWith(bounds),
+    monitors: ids.map(property).filter(isProvable),
+  }));
 
   /** Under mitigation, closure counts the children that have posted, which views cannot do. */
   if (!isRequired(property('T2'), draft) || draft.switches.profile !== 'strict') return [atomicity, ...ofMonitors];
@@ -78,7 +93,7 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
   const goal = {
     ...claim('T2'),
     owesAnswers: fairness.owesNoAnswer !== true,
-    ...(fairness.A7 && { isStarted: isStarted as ViewClaim['holds'] }),
+    ...(fairness.A7 && { isStarted: canCloseWithoutCoordinator as ViewClaim['holds'] }),
   };
   /** Closure assumes that no child is stopped by law. */
   return [atomicity, ...ofMonitors, { ...modelWith({ ...bounds, stops: 0 }), ghost: GHOST, goal }];

@@ -8,17 +8,17 @@ import type { GhostGlobalState } from '../../../../properties/composite/uncounte
 import { monitorSettingsFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
-import type { Summary } from '../../../prover/attempt.ts';
+import type { ViewSummarizer } from '../../../prover/attempt.ts';
 import { crossCheckOf } from '../../../prover/cross-check.ts';
-import type { Provable } from '../../../prover/provable.ts';
+import type { ProverInput } from '../../../prover/provable.ts';
 import { childStatePaths } from '../../../prover/views/view-words.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
-import { mixesComposites } from '../model-checked/settings.ts';
+import { canDecisionReachOtherComposite } from '../model-checked/settings.ts';
 import { hasSweeper } from '../model-checked/spontaneous-events.ts';
 import { isRequired, whyNotClaimed } from '../required.ts';
 import { CompositeSystem } from '../system.ts';
 import { faultsText } from './faults.ts';
-import { everyKindOf, problemsOf } from './problems.ts';
+import { actWithEveryKindOfChild, problemsOf } from './problems.ts';
 import { scenariosWithin } from './scenarios.ts';
 import { searchesFor } from './searches.ts';
 
@@ -29,7 +29,7 @@ const CHILDREN = {
 } as const;
 
 /** The report lists the states that each kind of child can have for each content of the log, without their substates. */
-const summarize: Summary = (states, view) => {
+const summarize: ViewSummarizer = (states, view) => {
   // The ghost is a monitor that only remembers history, such as the log's value.
   const [global, , group] = states.ghostStateOf(view);
   // `byHand` says that there is no log, and that an operator has intervened in its place.
@@ -47,8 +47,8 @@ export function provableComposite(
   like: Act,
   faults: readonly CompositeBounds[],
   focus: readonly string[] = [],
-): Provable {
-  const act = everyKindOf(like);
+): ProverInput {
+  const act = actWithEveryKindOfChild(like);
   const unprepared = act.children.some((child) => groupOf(child) === 'unprepared')
     ? ', also such that cannot prepare'
     : '';
@@ -75,7 +75,7 @@ export function provableComposite(
     ],
     settings: faults.map((bounds) => ({ name: faultsText(bounds), problems: problemsOf(draft, act, bounds) })),
     // `beyond` says why views cannot model the draft. No proof is attempted then.
-    ...(mixesComposites(draft) && {
+    ...(canDecisionReachOtherComposite(draft) && {
       beyond: { why: 'under this draft one composite can decide another, and a view has only one', view: null },
     }),
     ...(draft.written?.isOpen === true && {

@@ -4,16 +4,16 @@
  */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { type Act, resized, withChildren } from '../../../composite/act.ts';
+import { type Act, actWithPreparingCopies, withChildren } from '../../../composite/act.ts';
 import type { BoundedSearch } from '../../../prover/refutation.ts';
 import { fairnessOf } from '../fairness.ts';
-import { boundOptions } from '../model-checked/allow-option.ts';
+import { verifyOptionsForBounds } from '../model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../model-checked/bounds.ts';
-import { faultSets } from '../model-checked/fault-sets.ts';
+import { faultCombinations } from '../model-checked/fault-sets.ts';
 import { boundsOfSetting, searchableComposite } from '../model-checked/searchable.ts';
-import { mixesComposites, SETTINGS } from '../model-checked/settings.ts';
-import { countSpecialChildren } from '../model-checked/small-closure.ts';
-import { eachUpTo, pairsAround, USUAL } from './faults.ts';
+import { COMPARISON_SETTINGS, canDecisionReachOtherComposite } from '../model-checked/settings.ts';
+import { countChildrenWithOwnMachine } from '../model-checked/small-closure.ts';
+import { faultPairsWith, USUAL_FAULT_BOUNDS, withEveryBudgetSetTo } from './faults.ts';
 
 const MAX_FAULTS = 5;
 const WITH_OPTIONAL_CHILD = true;
@@ -50,12 +50,12 @@ export function searchesFor(
     all.flatMap((bounds) => {
       const name = [
         `--children ${children}`,
-        ...boundOptions(bounds),
+        ...verifyOptionsForBounds(bounds),
         ...(hasOptional ? ['and an optional child'] : []),
       ].join(' ');
       if (listedNames.has(name)) return [];
       listedNames.add(name);
-      const sized = resized(act, children);
+      const sized = actWithPreparingCopies(act, children);
       const searchedAct = withChildren(sized, (index) => hasOptional || sized.children[index]?.required === true);
       const searched = searchableComposite(draft, searchedAct, bounds);
       /** Closure is claimed only without legal stops, and checked only for one composite. */
@@ -80,29 +80,32 @@ export function searchesFor(
     }));
   const withoutFaults = restrictedTo(FAULT_FREE);
   const withOneKindOfFault = [
-    ...SETTINGS.map(boundsOfSetting),
+    ...COMPARISON_SETTINGS.map(boundsOfSetting),
     ...BOUND_NAMES.flatMap((name) => faults.map((allowed) => ({ ...FAULT_FREE, [name]: allowed[name] }))),
   ].flatMap(restrictedTo);
   /** A draft file may give the first or the last child a machine of its own, and each of those needs a child. */
-  const fewestChildren = Math.max(1, countSpecialChildren(draft));
+  const fewestChildren = Math.max(1, countChildrenWithOwnMachine(draft));
   return [
     // The first round has no faults, and the second one kind at a time. The third looks where the change is, and the fourth has many kinds together.
-    searchesWith(2, [...withoutFaults, ...(mixesComposites(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : [])]),
+    searchesWith(2, [
+      ...withoutFaults,
+      ...(canDecisionReachOtherComposite(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : []),
+    ]),
     [...searchesWith(2, withOneKindOfFault), ...searchesWith(fewestChildren, withoutFaults, WITH_OPTIONAL_CHILD)],
     searchesWith(
       2,
-      pairsAround(focus).map((pair) => ({ ...pair, rogueActs: withoutFaults[0]?.rogueActs ?? 0 })),
+      faultPairsWith(focus).map((pair) => ({ ...pair, rogueActs: withoutFaults[0]?.rogueActs ?? 0 })),
     ),
-    [...searchesWith(2, restrictedTo(USUAL)), ...searchesWith(fewestChildren, faults)],
+    [...searchesWith(2, restrictedTo(USUAL_FAULT_BOUNDS)), ...searchesWith(fewestChildren, faults)],
     // This round has each pair of the usual faults and a lost message.
-    searchesWith(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(restrictedTo)),
+    searchesWith(2, faultCombinations({ ...USUAL_FAULT_BOUNDS, losses: 1 }, 2).flatMap(restrictedTo)),
     // These rounds have more children, and the last round repeats each kind of fault.
     ...[3, 4, ...sizesBeyondCounts(draft)].map((children) =>
       searchesWith(children, restrictedTo({ ...FAULT_FREE, refusals: true })),
     ),
     searchesWith(
       2,
-      withOneKindOfFault.map((bounds) => eachUpTo(bounds, MAX_FAULTS)),
+      withOneKindOfFault.map((bounds) => withEveryBudgetSetTo(bounds, MAX_FAULTS)),
     ),
   ];
 }

@@ -6,7 +6,7 @@ import { replyEventFor } from '../../../../model/composite/rogue-writes.ts';
 import { LOG_REPLIES, type LogReply } from '../../../../model/outputs.ts';
 import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/log-accesses.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
-import { observe, observeAt } from './observations.ts';
+import { observe, observeAtInstance } from './observations.ts';
 import type { Composite, Instance, LogCall, Process } from './parties.ts';
 import type { CompositeRun } from './run.ts';
 
@@ -26,7 +26,7 @@ type LogOutcome = LogReplyIndex | 'writes later' | 'no reply';
 export function callLog(run: CompositeRun, caller: Instance, access: number): void {
   const { world } = run;
   const { party } = caller;
-  observe(run, run.engineIds.logInvoked(party.side, access), caller.composite, caller.child);
+  observe(run, run.simulatorObservationIds.logInvoked(party.side, access), caller.composite, caller.child);
   const due = world.faultAt(party.logCallPoint);
   if (due?.fault === 'log unreachable') beginOutage(run, party, due.forMs);
   if (due?.fault === 'log down') beginOutageForAll(run, due.forMs);
@@ -47,7 +47,7 @@ export function requestArrives(run: CompositeRun, call: LogCall): LogReplyIndex 
   const isAtomic = run.scenario.logAccess === 'atomic';
   if (isAtomic && !isAwaited(call)) return undefined;
   world.steps++;
-  run.narrate?.(`log access of ${caller.name}${isAtomic ? '' : ' takes effect'}`);
+  run.nameStep?.(`log access of ${caller.name}${isAtomic ? '' : ' takes effect'}`);
   if (!reachesLog(run, call)) return sendReply(run, call, 'no reply');
   if (call.access !== READ && caller.machine !== 'child') caller.composite.hasCoordinatorWritten = true;
   const outcome = stepLog(run, caller.composite, eventAtLog(run, call));
@@ -57,10 +57,10 @@ export function requestArrives(run: CompositeRun, call: LogCall): LogReplyIndex 
 }
 
 /** A faulty log (M-44) has read earlier and writes now, so other parties may have read in between. */
-export function writeLate(run: CompositeRun, call: LogCall): LogReplyIndex | undefined {
+export function finishDelayedWrite(run: CompositeRun, call: LogCall): LogReplyIndex | undefined {
   const { writeAbort, writeCommit } = run.events.log;
   run.world.steps++;
-  run.narrate?.(`write of ${call.caller.name} at the log`);
+  run.nameStep?.(`write of ${call.caller.name} at the log`);
   const outcome = stepLog(run, call.caller.composite, call.access === CAS_ABORT ? writeAbort : writeCommit);
   return sendReply(run, call, outcome);
 }
@@ -68,7 +68,7 @@ export function writeLate(run: CompositeRun, call: LogCall): LogReplyIndex | und
 export function replyArrives(run: CompositeRun, call: LogCall, reply: LogReplyIndex): LogReplyIndex | undefined {
   if (!isAwaited(call)) return undefined;
   run.world.steps++;
-  run.narrate?.(`log reply to ${call.caller.name}`);
+  run.nameStep?.(`log reply to ${call.caller.name}`);
   return reply;
 }
 
@@ -77,7 +77,7 @@ const isAwaited = (call: LogCall): boolean => !call.caller.party.isDown && call.
 function reachesLog({ world, rules }: CompositeRun, { caller, fault }: LogCall): boolean {
   /** CEF-LOG-08: in the profile without a decision log, the coordinator's own journal replaces the log, and children cannot ask it. */
   if (rules.profile === 'mitigation_nocdl' && caller.machine === 'child') return false;
-  return fault !== 'log request lost' && world.now >= caller.party.noLogUntil;
+  return fault !== 'log request lost' && world.now >= caller.party.logUnreachableUntil;
 }
 
 // ---- the log --------------------------------------------------------------------------------------------------------
@@ -105,8 +105,8 @@ export const ownerOfRegister = (run: CompositeRun, composite: Composite): Compos
 /** Gives an event to the log's machine for this composite, and records the observations of its reaction. */
 export function stepLog(run: CompositeRun, composite: Composite, event: MachineEvent): LogOutcome {
   const owner = ownerOfRegister(run, composite);
-  const { next, operations } = run.compiled.programs.log.step(owner.register, event);
-  owner.register = next;
+  const { next, operations } = run.compiled.programs.log.step(owner.logState, event);
+  owner.logState = next;
   let outcome: LogOutcome = 'no reply';
   for (const { type, argument } of operations) {
     if (type === 'answer') outcome = argument;
@@ -121,14 +121,15 @@ function observeRegister(run: CompositeRun, id: number, composite: Composite): v
   observe(run, id, composite);
   if (!sharesRegister(run)) return;
   for (const other of run.composites) {
-    if (other !== composite) observe(run, run.compiled.foreign(id), other);
+    if (other !== composite) observe(run, run.compiled.idAsForeignWrite(id), other);
   }
 }
 
 // ---- the reply ------------------------------------------------------------------------------------------------------
 
 function sendReply(run: CompositeRun, call: LogCall, outcome: LogOutcome): LogReplyIndex | undefined {
-  if (call.fault === 'log reply lost' && outcome === WRITE_WON) observeAt(run, call.caller, run.engineIds.replyLost);
+  if (call.fault === 'log reply lost' && outcome === WRITE_WON)
+    observeAtInstance(run, call.caller, run.simulatorObservationIds.replyLost);
   const reply = replyAsReceived(call, outcome);
   if (run.scenario.logAccess === 'atomic') return isAwaited(call) ? reply : undefined;
   run.world.schedule(run.world.now + latencyOfReply(run, call), { kind: 'log reply arrives', call, reply });
@@ -158,11 +159,11 @@ const latencyOfReply = ({ world, timing }: CompositeRun, { caller }: LogCall): n
 function beginOutage(run: CompositeRun, party: Process, forMs: number): void {
   const { world } = run;
   const until = world.endOfOutage(forMs);
-  if (until <= party.noLogUntil) return;
-  if (party.noLogUntil <= world.now) {
-    for (const instance of party.instances) observeAt(run, instance, run.engineIds.logDown);
+  if (until <= party.logUnreachableUntil) return;
+  if (party.logUnreachableUntil <= world.now) {
+    for (const instance of party.instances) observeAtInstance(run, instance, run.simulatorObservationIds.logDown);
   }
-  party.noLogUntil = until;
+  party.logUnreachableUntil = until;
   world.schedule(until, { kind: 'log outage ends', party });
 }
 
@@ -174,19 +175,19 @@ function beginOutageForAll(run: CompositeRun, forMs: number): void {
 
 /** An outage ends, unless a longer one has begun meanwhile. */
 export function endOutage(run: CompositeRun, party: Process): void {
-  if (party.noLogUntil > run.world.now) return;
-  party.lastExcuseAt = run.world.now;
-  run.narrate?.(`log reachable again for ${party.name}`);
-  for (const instance of party.instances) observeAt(run, instance, run.engineIds.logUp);
+  if (party.logUnreachableUntil > run.world.now) return;
+  party.lastUnblockedAt = run.world.now;
+  run.nameStep?.(`log reachable again for ${party.name}`);
+  for (const instance of party.instances) observeAtInstance(run, instance, run.simulatorObservationIds.logUp);
 }
 
 /** This happens to at most one party. Another one must still reach the log, or no reading holds of the assumption A6, that the log answers in the end. */
 function cutOffPermanently(run: CompositeRun, party: Process): void {
   if (run.isLogGone) return;
   run.isLogGone = true;
-  party.noLogUntil = Number.POSITIVE_INFINITY;
+  party.logUnreachableUntil = Number.POSITIVE_INFINITY;
   for (const instance of party.instances) {
-    observeAt(run, instance, run.engineIds.logDown);
-    observeAt(run, instance, run.engineIds.logGone);
+    observeAtInstance(run, instance, run.simulatorObservationIds.logDown);
+    observeAtInstance(run, instance, run.simulatorObservationIds.logGone);
   }
 }

@@ -3,9 +3,9 @@
  * messages and crashes belong to the world.
  */
 import type { OutsideFaultClass } from '../../../composite/faults.ts';
-import type { AT_LOG_CALL, AT_SINK, TimedFault } from '../plan-entries.ts';
+import type { LOG_CALL_FAULT_NAMES, PREPARE_FAULT_NAMES, TimedFault } from '../plan-entries.ts';
 
-export const POINT = {
+export const FAULT_POINT_NAMES = {
   logCall: (party: string): string => `log call of ${party}`,
   logReply: (party: string): string => `log reply to ${party}`,
   timer: (party: string, timer: string): string => `timer ${timer} of ${party}`,
@@ -19,13 +19,13 @@ export const POINT = {
 } as const;
 
 export type LogFault = Readonly<
-  | { fault: (typeof AT_LOG_CALL)[number] | 'log gone' }
+  | { fault: (typeof LOG_CALL_FAULT_NAMES)[number] | 'log gone' }
   | { fault: 'log request delayed'; delayMs: number }
   | { fault: 'log unreachable' | 'log down'; forMs: number }
 >;
 
 export type ClockSkew = Readonly<{ fault: 'clock skew'; factor: number }>;
-export type PrepareFault = Readonly<{ fault: (typeof AT_SINK)[number] }>;
+export type PrepareFault = Readonly<{ fault: (typeof PREPARE_FAULT_NAMES)[number] }>;
 export type PostFault = Readonly<{ fault: 'post refused' }>;
 
 /** `child` is a name, and `composite` an index. Without `composite`, the fault hits the first one. */

@@ -4,9 +4,9 @@
  *
  * A *tag* is a label on a state of a leg, such as `voted`.
  */
-import { boundsOf, type Fold } from '../../../../model/composite/coordinator.ts';
+import { type Fold, legCountBoundsOf } from '../../../../model/composite/coordinator.ts';
 import { MachineRefused } from '../../../../model/machine/table.ts';
-import type { Group } from '../../../../model/outputs.ts';
+import type { ChildGroup } from '../../../../model/outputs.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
 
@@ -38,13 +38,13 @@ export class Folds {
   private readonly tagsByLegState: TagBits[] = [];
   private readonly foldsByHeadState: (readonly CompiledFold[])[] = [];
 
-  constructor(compiled: CompiledDraft, folds: readonly Fold[], groups: readonly Group[]) {
+  constructor(compiled: CompiledDraft, folds: readonly Fold[], groups: readonly ChildGroup[]) {
     const preparing = groups.filter((group) => group === 'preparing').length;
     this.compiled = compiled;
     this.required = groups.filter((group) => group !== 'optional').length;
     this.all = folds.map(({ event, over, tags, quantifier, needs, least, optionalTags }) => {
       const counted = over === 'preparing' ? preparing : this.required;
-      const { from, to } = boundsOf(quantifier, counted);
+      const { from, to } = legCountBoundsOf(quantifier, counted);
       return {
         event: compiled.head.event(event),
         counted,

@@ -2,7 +2,7 @@
  * The simulator gives some events to the machines by itself, such as a crash or a reply of the log. A machine's table knows an event by its
  * number, and this file looks those numbers up once for each draft.
  */
-import { refusalOf } from '../../../../model/composite/received-events.ts';
+import { refusedFormOfEvent } from '../../../../model/composite/received-events.ts';
 import type { MachineTable } from '../../../../model/machine/table.ts';
 import { LOG_REPLIES } from '../../../../model/outputs.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
@@ -54,7 +54,7 @@ function lookUp(compiled: CompiledDraft) {
       /** At the index of an event that the provider may refuse, this has the event of that refusal. */
       refusals: child.events.map((event) => {
         const isAct = event.type === 'ATTEMPT' || event.type === 'COMPENSATE';
-        return isAct && 'act' in event && event.act === 'accepted' ? child.event(refusalOf(event)) : undefined;
+        return isAct && 'act' in event && event.act === 'accepted' ? child.event(refusedFormOfEvent(event)) : undefined;
       }),
     },
     operator: {

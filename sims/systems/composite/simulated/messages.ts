@@ -8,30 +8,30 @@ import { PREPARE_MESSAGE, PREPARE_RETRY } from '../../../composite/compiled-draf
 import type { MachineEvent } from '../../../simulator/parties.ts';
 import { observe } from './observations.ts';
 import type { Instance } from './parties.ts';
-import { react, step } from './reactions.ts';
+import { stepAndReactToFolds, stepMachineInstance } from './reactions.ts';
 import type { CompositeRun } from './run.ts';
-import { startBound } from './time-bounds.ts';
+import { startTimeBound } from './time-bounds.ts';
 
 export function deliverToLeg(run: CompositeRun, leg: Instance, message: MachineEvent): void {
   const sender = leg.composite.children[leg.child];
-  run.narrate?.(`message to ${leg.party.name} about ${sender?.name}: ${inWords(run.compiled.leg.events[message])}`);
-  react(run, leg, message);
+  run.nameStep?.(`message to ${leg.party.name} about ${sender?.name}: ${inWords(run.compiled.leg.events[message])}`);
+  stepAndReactToFolds(run, leg, message);
 }
 
 export function deliverToChild(run: CompositeRun, child: Instance, message: MachineEvent): void {
   const isPrepare = message === PREPARE_MESSAGE || message === PREPARE_RETRY;
   const event = isPrepare ? eventForPrepare(run, child, message) : eventAfterProviderAnswer(run, child, message);
-  run.narrate?.(`message to ${child.name}: ${inWords(run.compiled.child.events[event])}`);
+  run.nameStep?.(`message to ${child.name}: ${inWords(run.compiled.child.events[event])}`);
   if (isPrepare) {
-    observe(run, run.engineIds.prepareReceived(event), child.composite, child.child);
-    startBound(run, 'T_prepare', child.composite, child.child);
+    observe(run, run.simulatorObservationIds.prepareReceived(event), child.composite, child.child);
+    startTimeBound(run, 'T_prepare', child.composite, child.child);
     if (waitsForLock(run, child)) run.world.deliverIn(run.timing.retry, child, message);
-    else step(run, child, event);
+    else stepMachineInstance(run, child, event);
     return;
   }
-  const isDecision = run.engineIds.decisionReceived(event) >= 0;
+  const isDecision = run.simulatorObservationIds.decisionReceived(event) >= 0;
   if (!isDecision) {
-    step(run, child, event);
+    stepMachineInstance(run, child, event);
     return;
   }
   takeDecision(run, child, event);
@@ -42,8 +42,8 @@ export function deliverToChild(run: CompositeRun, child: Instance, message: Mach
 }
 
 function takeDecision(run: CompositeRun, child: Instance, decision: MachineEvent): void {
-  observe(run, run.engineIds.decisionReceived(decision), child.composite, child.child);
-  step(run, child, decision);
+  observe(run, run.simulatorObservationIds.decisionReceived(decision), child.composite, child.child);
+  stepMachineInstance(run, child, decision);
 }
 
 const othersAtSink = (child: Instance): readonly Instance[] => child.party.instances.filter((each) => each !== child);

@@ -89,8 +89,8 @@ export class ObservationBuffer {
     monitor.stepAll(records, count, monitorStates, observationsById);
     // By the number of a joint verdict, `violating` has 1 if that verdict violates a property, and otherwise 0.
     const { violating } = monitor;
-    const countsById = counters.forObservations(observationsById.length);
-    const verdictCounts = counters.forEffects(monitor.verdicts);
+    const countsById = counters.countsOfObservations(observationsById.length);
+    const verdictCounts = counters.countsOfJointVerdicts(monitor.verdicts);
     let highHash = HIGH_HASH_SEED;
     let lowHash = LOW_HASH_SEED;
     let violations = 0;

@@ -4,7 +4,7 @@
  */
 import type { ObservationBody } from '../../../../model/observation.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import type { Bound } from './parties.ts';
+import type { TimeBoundName } from './parties.ts';
 
 /**
  * These observations show that a run still makes progress. Retries, repeated reads and repeated decisions do not.
@@ -36,7 +36,7 @@ const PROGRESS: ReadonlySet<string> = new Set([
 
 interface Meaning {
   readonly isProgress: boolean;
-  readonly startsBound: Bound | undefined;
+  readonly startsBound: TimeBoundName | undefined;
 }
 
 function isProgress(body: ObservationBody): boolean {
@@ -48,14 +48,14 @@ function isProgress(body: ObservationBody): boolean {
  * A promise must end in time (`T_abort`), unless the child has nothing to post (`readOnly`). After a COMMIT, all
  * children must post in time (`T_close`). A child in HOLD must leave it soon after it reaches the log (`T_hold`).
  */
-function boundStartedBy(body: ObservationBody): Bound | undefined {
+function boundStartedBy(body: ObservationBody): TimeBoundName | undefined {
   if (body.type === 'prepared' && body.readOnly !== true) return 'T_abort';
   if (body.type === 'log.effective' && body.value === 'COMMIT') return 'T_close';
   return body.type === 'held' ? 'T_hold' : undefined;
 }
 
 /** A draft gives out new observation ids while runs are made, so this class computes their meanings when they are first needed. */
-export class Meanings {
+export class ProgressAndBoundLookup {
   private readonly abstractObservations: CompiledDraft['abstractObservations'];
   private readonly known: Meaning[] = [];
 
@@ -74,10 +74,10 @@ export class Meanings {
   }
 }
 
-const byDraft = new WeakMap<CompiledDraft, Meanings>();
+const byDraft = new WeakMap<CompiledDraft, ProgressAndBoundLookup>();
 
-export function meaningsOf(compiled: CompiledDraft): Meanings {
-  const meanings = byDraft.get(compiled) ?? new Meanings(compiled);
+export function progressAndBoundLookupOf(compiled: CompiledDraft): ProgressAndBoundLookup {
+  const meanings = byDraft.get(compiled) ?? new ProgressAndBoundLookup(compiled);
   byDraft.set(compiled, meanings);
   return meanings;
 }

@@ -5,27 +5,31 @@
 
 import { type Composite, type Instance, NO_CHILD } from './parties.ts';
 import type { CompositeRun } from './run.ts';
-import { startBound } from './time-bounds.ts';
+import { startTimeBound } from './time-bounds.ts';
 
 /** Records the observation with this id, which stands for an observation without its composite, child and time. */
 export function observe(run: CompositeRun, plainId: number, composite: Composite, child: number = NO_CHILD): void {
   const { world } = run;
   const id = child === NO_CHILD ? plainId : withGroupOfChild(run, plainId, child);
-  run.observed.add(world.observations, id, composite.index, child);
+  run.observationBuffer.add(world.observations, id, composite.index, child);
   run.listeners.recorder?.add(id, composite.index, child, world.now, world.cause);
   world.countObservation();
-  const { isProgress, startsBound } = run.meanings.of(id);
+  const { isProgress, startsBound } = run.progressAndBounds.of(id);
   if (isProgress) world.lastProgressAt = world.now;
-  if (startsBound !== undefined) startBound(run, startsBound, composite, child);
+  if (startsBound !== undefined) startTimeBound(run, startsBound, composite, child);
 }
 
 /** Observes something that happens to a party. `idsBySide` has the observation's id for each kind of party. */
-export function observeAt(run: CompositeRun, { party, composite, child }: Instance, idsBySide: Int32Array): void {
+export function observeAtInstance(
+  run: CompositeRun,
+  { party, composite, child }: Instance,
+  idsBySide: Int32Array,
+): void {
   observe(run, idsBySide[party.side] as number, composite, child);
 }
 
 /** A plain id is about a required child that prepares. Children of the other two groups have ids of their own. */
 function withGroupOfChild({ groups, compiled }: CompositeRun, id: number, child: number): number {
   if (groups[child] === 'preparing') return id;
-  return groups[child] === 'optional' ? compiled.aboutOptional(id) : compiled.aboutUnprepared(id);
+  return groups[child] === 'optional' ? compiled.idAboutOptionalChild(id) : compiled.idAboutPostOnlyChild(id);
 }

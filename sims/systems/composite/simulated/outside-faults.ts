@@ -10,7 +10,7 @@ import { stepLog } from './decision-log.ts';
 import type { OutsideFault } from './fault-points.ts';
 import { observe } from './observations.ts';
 import type { Composite, Instance } from './parties.ts';
-import { react, step } from './reactions.ts';
+import { stepAndReactToFolds, stepMachineInstance } from './reactions.ts';
 import type { CompositeRun, OutsideSource } from './run.ts';
 
 export function scheduleOutsideFault({ world, timing }: CompositeRun, source: OutsideSource): void {
@@ -22,7 +22,7 @@ export function scheduleOutsideFault({ world, timing }: CompositeRun, source: Ou
 
 export function injectOutsideFault(run: CompositeRun, source: OutsideSource): void {
   run.world.steps++;
-  run.narrate?.(OUTSIDE_FAULT_STIMULI[source.faultClass]);
+  run.nameStep?.(OUTSIDE_FAULT_STIMULI[source.faultClass]);
   const due = run.world.faultAt(source.point);
   if (due !== undefined && carryOut(run, due))
     run.listeners.counters.countInjection(FAULT_CLASSES.indexOf(source.faultClass));
@@ -48,27 +48,31 @@ function carryOut(run: CompositeRun, due: OutsideFault): boolean {
     case 'legal stop':
       return stopByLaw(run, child);
     case 'child handle revoked':
-      observe(run, run.engineIds.childRevoked, composite, child.child);
+      observe(run, run.simulatorObservationIds.childRevoked, composite, child.child);
       child.isRevoked = true;
       stepIfUp(run, child, events.child.revoked);
       return true;
     case 'composite handle revoked':
-      observe(run, run.engineIds.handleRevoked, composite);
+      observe(run, run.simulatorObservationIds.handleRevoked, composite);
       composite.isHandleRevoked = true;
       for (const coordinator of run.coordinators.filter(({ isDown }) => !isDown))
-        react(run, composite.at(coordinator), events.head.handleRevoked);
+        stepAndReactToFolds(run, composite.instanceAt(coordinator), events.head.handleRevoked);
       return true;
     case 'operator aborts':
     case 'operator decides': {
       const commits = due.fault === 'operator decides' && run.haveEnoughPromised(composite);
       // The operator acts at the sink of one child, which gets its messages. `child.child` is the index of that child.
       run.operatorTarget = child.child;
-      step(run, composite.at(run.operator), commits ? events.operator.commit : events.operator.abort);
+      stepMachineInstance(
+        run,
+        composite.instanceAt(run.operator),
+        commits ? events.operator.commit : events.operator.abort,
+      );
       return true;
     }
     case 'log restarts':
       for (const each of run.composites) {
-        observe(run, run.engineIds.logCrashed, each);
+        observe(run, run.simulatorObservationIds.logCrashed, each);
         stepLog(run, each, events.log.crash);
       }
       return true;
@@ -77,7 +81,7 @@ function carryOut(run: CompositeRun, due: OutsideFault): boolean {
       return true;
     /** The remaining faults are the acts of a rogue coordinator, which follows no rule. */
     default: {
-      const head = composite.at(run.coordinator);
+      const head = composite.instanceAt(run.coordinator);
       const actor = due.child === undefined ? head : (head.legs[child.child] as Instance);
       return run.rules.coordinator === 'rogue' && takeRogueStep(run, actor, events.rogue[due.fault]);
     }
@@ -94,15 +98,15 @@ function takeRogueStep(run: CompositeRun, rogue: Instance, event: MachineEvent):
 
 function stepIfUp(run: CompositeRun, instance: Instance, event: MachineEvent): boolean {
   if (instance.party.isDown) return false;
-  step(run, instance, event);
+  stepMachineInstance(run, instance, event);
   return true;
 }
 
 /** A legal stop forbids the child to post. With `stopsOnlyPromises`, a scenario stops only children that have promised. */
 function stopByLaw(run: CompositeRun, child: Instance): boolean {
   if (child.party.isDown || (run.scenario.stopsOnlyPromises && !run.hasPromised(child))) return false;
-  child.composite.wasStopped = true;
-  observe(run, run.engineIds.stopped, child.composite, child.child);
-  step(run, child, run.events.child.stop);
+  child.composite.hadLegalStop = true;
+  observe(run, run.simulatorObservationIds.stopped, child.composite, child.child);
+  stepMachineInstance(run, child, run.events.child.stop);
   return true;
 }

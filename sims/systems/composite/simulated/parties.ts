@@ -2,18 +2,18 @@
  * This file defines who takes part in a run of composites, and what each remembers. A *process* is a coordinator, a sink or the operator. It
  * hosts one *instance* of its state machine for each composite, so a crash affects all of them.
  */
-import type { BOUNDS } from '../../../../model/names.ts';
-import type { Group } from '../../../../model/outputs.ts';
+import type { TIME_BOUND_NAMES } from '../../../../model/names.ts';
+import type { ChildGroup } from '../../../../model/outputs.ts';
 import type { CompositeSide } from '../../../composite/engine-observation-ids.ts';
 import type { MachineProgram } from '../../../composite/machine-program.ts';
-import { type Crash, type Delay, type FaultPoint, stepOf } from '../../../simulator/faults.ts';
+import { type Crash, crashFaultPointName, type Delay, type FaultPoint } from '../../../simulator/faults.ts';
 import { type Actor, type Link, type SimulatedParty, SimulatedTimer } from '../../../simulator/parties.ts';
-import { type ClockSkew, type LogFault, POINT, type PostFault, type PrepareFault } from './fault-points.ts';
+import { type ClockSkew, FAULT_POINT_NAMES, type LogFault, type PostFault, type PrepareFault } from './fault-points.ts';
 
 /** Stands for the child in an observation that is about the whole composite. */
 export const NO_CHILD = -1;
 
-export type Bound = (typeof BOUNDS)[number];
+export type TimeBoundName = (typeof TIME_BOUND_NAMES)[number];
 /** A set of time bounds (`time-bounds.ts`) has one bit for each. */
 export type BoundBits = number;
 
@@ -43,9 +43,9 @@ export class Process implements SimulatedParty {
   crashes = 0;
   /** Until these two moments, the process reaches no other party, and does not reach the log. */
   cutOffUntil = 0;
-  noLogUntil = 0;
+  logUnreachableUntil = 0;
   /** This is when the process last restarted, regained the log or got its reply. A time bound gives the process some more time after that moment. */
-  lastExcuseAt = 0;
+  lastUnblockedAt = 0;
 
   constructor({ name, role, side, restarts, durations, timers, point }: ProcessOptions) {
     this.name = name;
@@ -55,20 +55,20 @@ export class Process implements SimulatedParty {
     this.durations = durations;
     /** A plan cannot name the operator, so "operator" in a plan is a child of that name. */
     const inPlans = role === 'operator' ? '' : name;
-    this.crashPoint = point(stepOf(inPlans));
-    this.logCallPoint = point(POINT.logCall(inPlans));
-    this.logReplyPoint = point(POINT.logReply(inPlans));
-    this.timerPoints = timers.map((timer) => point(POINT.timer(inPlans, timer)));
-    this.preparePoint = point(POINT.prepare(inPlans));
-    this.postPoint = point(POINT.post(inPlans));
+    this.crashPoint = point(crashFaultPointName(inPlans));
+    this.logCallPoint = point(FAULT_POINT_NAMES.logCall(inPlans));
+    this.logReplyPoint = point(FAULT_POINT_NAMES.logReply(inPlans));
+    this.timerPoints = timers.map((timer) => point(FAULT_POINT_NAMES.timer(inPlans, timer)));
+    this.preparePoint = point(FAULT_POINT_NAMES.prepare(inPlans));
+    this.postPoint = point(FAULT_POINT_NAMES.post(inPlans));
   }
 
   reset(): void {
     this.isDown = false;
     this.crashes = 0;
     this.cutOffUntil = 0;
-    this.noLogUntil = 0;
-    this.lastExcuseAt = 0;
+    this.logUnreachableUntil = 0;
+    this.lastUnblockedAt = 0;
     for (const instance of this.instances) instance.reset();
   }
 }
@@ -144,31 +144,31 @@ export class Composite {
   readonly preparing: Instance[] = [];
 
   /** This is the state of the log's machine for this composite. */
-  register = 0;
+  logState = 0;
   hasCoordinatorWritten = false;
   isHandleRevoked = false;
   /** A legal stop has broken a child's promise, so the assumption A4 does not hold. */
-  wasStopped = false;
+  hadLegalStop = false;
 
   constructor(index: number, name: string) {
     this.index = index;
     this.name = name;
   }
 
-  add(child: Instance, group: Group): void {
+  add(child: Instance, group: ChildGroup): void {
     this.children.push(child);
     if (group === 'preparing') this.preparing.push(child);
   }
 
   /** Returns this composite's head at a coordinator, or its child at a sink. */
-  at(party: Process): Instance {
+  instanceAt(party: Process): Instance {
     return party.instances[this.index] as Instance;
   }
 
   reset(): void {
-    this.register = 0;
+    this.logState = 0;
     this.hasCoordinatorWritten = false;
     this.isHandleRevoked = false;
-    this.wasStopped = false;
+    this.hadLegalStop = false;
   }
 }

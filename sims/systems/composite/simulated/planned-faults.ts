@@ -7,7 +7,7 @@ import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { OutsideFaultClass } from '../../../composite/faults.ts';
 import { type CompositeScenario, NO_FAULTS } from '../../../composite/scenario.ts';
 import { Counters } from '../../../run/counters.ts';
-import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
+import { crashFaultPointName, messageFaultPointName, PlannedFaults } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';
 import {
   type CompositePlanEntry,
@@ -19,7 +19,7 @@ import {
   type TimedFault,
   withPreparing,
 } from '../plan-entries.ts';
-import { POINT } from './fault-points.ts';
+import { FAULT_POINT_NAMES } from './fault-points.ts';
 import { Simulator } from './simulator.ts';
 
 export function compositePlanLanguage(compiled: CompiledDraft, declared: Act): PlanLanguage<CompositePlanEntry> {
@@ -91,11 +91,16 @@ function scenarioOf(act: Act, settings: ReadonlySet<CompositeSetting['with']>, l
 }
 
 function pointOf(entry: CountedFault): string {
-  if ('link' in entry) return messageOn(entry.link);
-  if ('child' in entry) return entry.fault === 'post refused' ? POINT.post(entry.child) : POINT.prepare(entry.child);
-  if (entry.fault === 'crash') return stepOf(entry.party);
-  if (entry.fault === 'clock skew') return POINT.timer(entry.party, entry.timer);
-  return entry.fault === 'log reply delayed' ? POINT.logReply(entry.party) : POINT.logCall(entry.party);
+  if ('link' in entry) return messageFaultPointName(entry.link);
+  if ('child' in entry)
+    return entry.fault === 'post refused'
+      ? FAULT_POINT_NAMES.post(entry.child)
+      : FAULT_POINT_NAMES.prepare(entry.child);
+  if (entry.fault === 'crash') return crashFaultPointName(entry.party);
+  if (entry.fault === 'clock skew') return FAULT_POINT_NAMES.timer(entry.party, entry.timer);
+  return entry.fault === 'log reply delayed'
+    ? FAULT_POINT_NAMES.logReply(entry.party)
+    : FAULT_POINT_NAMES.logCall(entry.party);
 }
 
 /** The run asks about the second coordinator, then about the second composite, and then about that composite at that coordinator. */
@@ -105,7 +110,7 @@ function addLaterStarts(faults: PlannedFaults, settings: readonly CompositeSetti
   const composite = timed.find((setting) => setting.with !== 'second coordinator')?.atMs;
   const both = coordinator === undefined || composite === undefined ? undefined : Math.max(coordinator, composite);
   const starts = [coordinator, composite, both].filter((atMs) => atMs !== undefined);
-  for (const [index, delayMs] of starts.entries()) faults.add(POINT.laterStart, index + 1, { delayMs });
+  for (const [index, delayMs] of starts.entries()) faults.add(FAULT_POINT_NAMES.laterStart, index + 1, { delayMs });
 }
 
 /**
@@ -120,8 +125,8 @@ function addOutsideFaults(faults: PlannedFaults, { children }: Act, entries: rea
     const latest = latestByClass.get(faultClass) ?? { nth: 0, atMs: 0 };
     const nth = latest.nth + 1;
     const delayMs = Math.max(1, entry.atMs - latest.atMs);
-    faults.add(POINT.waitFor(faultClass), nth, { delayMs });
-    faults.add(POINT.outside(faultClass), nth, entry);
+    faults.add(FAULT_POINT_NAMES.waitFor(faultClass), nth, { delayMs });
+    faults.add(FAULT_POINT_NAMES.outside(faultClass), nth, entry);
     latestByClass.set(faultClass, { nth, atMs: latest.atMs + delayMs });
   }
 }

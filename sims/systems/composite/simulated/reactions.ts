@@ -3,13 +3,13 @@
  * the log, timers to the clock, and a head's orders (`tell`) to its legs.
  */
 import { MachineRefused } from '../../../../model/machine/table.ts';
-import { SECOND } from '../../../composite/engine-observation-ids.ts';
+import { SECOND_COORDINATOR_NAME } from '../../../composite/engine-observation-ids.ts';
 import type { MachineOperation } from '../../../composite/machine-program.ts';
 import type { FaultPoint } from '../../../simulator/faults.ts';
 import type { MachineEvent, SimulatedTimer } from '../../../simulator/parties.ts';
 import { callLog } from './decision-log.ts';
 import type { ClockSkew } from './fault-points.ts';
-import { observe, observeAt } from './observations.ts';
+import { observe, observeAtInstance } from './observations.ts';
 import type { Instance } from './parties.ts';
 import type { CompositeRun } from './run.ts';
 
@@ -17,14 +17,14 @@ import type { CompositeRun } from './run.ts';
 const MAX_FOLDS_PER_EVENT = 64;
 
 /** Takes one step, after which a coordinator also reacts to what now holds of its legs. `event` is undefined if the machine has no such event. */
-export function react(run: CompositeRun, instance: Instance, event: MachineEvent | undefined): void {
+export function stepAndReactToFolds(run: CompositeRun, instance: Instance, event: MachineEvent | undefined): void {
   if (event === undefined) return;
-  step(run, instance, event);
+  stepMachineInstance(run, instance, event);
   if (instance.party.role === 'coordinator') reactToFolds(run, headOf(instance));
 }
 
 /** Takes one transition of a machine, and carries out its outputs in their order. Unlike `stepAndReactToFolds`, it checks no fold. */
-export function step(run: CompositeRun, instance: Instance, event: MachineEvent): void {
+export function stepMachineInstance(run: CompositeRun, instance: Instance, event: MachineEvent): void {
   const { next, operations } = instance.program.step(instance.state, event);
   if (next !== instance.state && instance.party.role === 'coordinator') headOf(instance).isAtRest = false;
   instance.state = next;
@@ -55,7 +55,7 @@ export function step(run: CompositeRun, instance: Instance, event: MachineEvent)
   }
 }
 
-const headOf = ({ composite, party }: Instance): Instance => composite.at(party);
+const headOf = ({ composite, party }: Instance): Instance => composite.instanceAt(party);
 
 /** Gives a head the event of each fold that holds and that the head handles, until none is left. */
 function reactToFolds(run: CompositeRun, head: Instance): void {
@@ -63,12 +63,13 @@ function reactToFolds(run: CompositeRun, head: Instance): void {
     if (steps === MAX_FOLDS_PER_EVENT) throw new MachineRefused('coordinator-head: it never comes to rest');
     const event = run.folds.next(head.state, head.legs);
     if (event === undefined) head.isAtRest = true;
-    else step(run, head, event);
+    else stepMachineInstance(run, head, event);
   }
 }
 
 function observeOutput(run: CompositeRun, { party, composite, child }: Instance, id: number): void {
-  const idOfParty = party === run.secondCoordinator ? run.compiled.bySecond(id, SECOND) : id;
+  const idOfParty =
+    party === run.secondCoordinator ? run.compiled.idBySecondCoordinator(id, SECOND_COORDINATOR_NAME) : id;
   observe(run, idOfParty, composite, party === run.operator ? run.operatorTarget : child);
 }
 
@@ -81,7 +82,8 @@ function send({ world, operatorTarget }: CompositeRun, sender: Instance, message
 }
 
 function tellLegs(run: CompositeRun, head: Instance, order: MachineEvent): void {
-  for (const child of run.addressees[order] as readonly number[]) step(run, head.legs[child] as Instance, order);
+  for (const child of run.addressees[order] as readonly number[])
+    stepMachineInstance(run, head.legs[child] as Instance, order);
 }
 
 /** A timer that is resumed keeps the deadline that it had before, also over a crash. */
@@ -98,7 +100,7 @@ function durationOnOwnClock(run: CompositeRun, { owner, index }: SimulatedTimer<
   const skew = run.world.faultAt(owner.party.timerPoints[index] as FaultPoint<ClockSkew>);
   if (skew === undefined) return duration;
   if (skew.factor > 1) run.hasSlowClock = true;
-  observeAt(run, owner, run.engineIds.skewed);
+  observeAtInstance(run, owner, run.simulatorObservationIds.skewed);
   /** Whole tenths keep the product exact. */
   const tenths = Math.round(10 * skew.factor);
   return Math.max(1, Math.round((duration * tenths) / 10));

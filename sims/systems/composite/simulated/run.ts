@@ -2,31 +2,31 @@
  * A `CompositeRun` sets the parties of an act up in a world, and holds all that the steps of a run share. The other files of this folder are functions
  * that take it. It is built once for an act and a scenario, and `reset` prepares it for the next run.
  */
-import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
+import { foldsOfDraft, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { minPostsOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { startOfChild } from '../../../../model/composite/machines.ts';
+import { initialStateOfChild } from '../../../../model/composite/machines.ts';
 import { PROMISED } from '../../../../model/composite/promise-status.ts';
-import { addresseesOf, type Group } from '../../../../model/outputs.ts';
+import { type ChildGroup, childGroupsOfOrder } from '../../../../model/outputs.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import {
   type CompositeSide,
   type EngineObservationIds,
   engineObservationIdsOf,
-  SECOND,
+  SECOND_COORDINATOR_NAME,
   SIDE,
 } from '../../../composite/engine-observation-ids.ts';
 import { OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../composite/faults.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
-import { type Delay, type FaultPoint, type Faults, messageOn } from '../../../simulator/faults.ts';
+import { type Delay, type FaultPoint, type Faults, messageFaultPointName } from '../../../simulator/faults.ts';
 import { type Protocol, World } from '../../../simulator/world.ts';
 import type { Simulation } from '../../../system.ts';
-import { type OutsideFault, POINT } from './fault-points.ts';
+import { FAULT_POINT_NAMES, type OutsideFault } from './fault-points.ts';
 import { Folds } from './folds.ts';
 import { type MachineEvents, machineEventsOf } from './machine-events.ts';
 import { ObservationBuffer } from './observation-buffer.ts';
-import { type Meanings, meaningsOf } from './observation-meanings.ts';
-import { type Bound, Composite, Instance, type LogCall, NO_CHILD, Process } from './parties.ts';
+import { type ProgressAndBoundLookup, progressAndBoundLookupOf } from './observation-meanings.ts';
+import { Composite, Instance, type LogCall, NO_CHILD, Process, type TimeBoundName } from './parties.ts';
 import { type Timing, timingOf } from './timing.ts';
 
 /** A source injects one class of faults from outside, such as revocations. The run asks `waitPoint` when the next comes, and `point` what it is. */
@@ -46,7 +46,7 @@ export type CompositeEvent = Readonly<
   | { kind: 'log reply arrives'; call: LogCall; reply: number }
   | { kind: 'log outage ends'; party: Process }
   | { kind: 'outside fault'; source: OutsideSource }
-  | { kind: 'bound is due'; instance: Instance; bound: Bound }
+  | { kind: 'bound is due'; instance: Instance; bound: TimeBoundName }
   | { kind: 'sweep'; composite: Composite }
 >;
 
@@ -63,17 +63,17 @@ export class CompositeRun {
   /** These are the numbers of the events that the simulator gives to the machines. */
   readonly events: MachineEvents;
   /** These are the ids of the observations that the simulator makes itself. */
-  readonly engineIds: EngineObservationIds;
+  readonly simulatorObservationIds: EngineObservationIds;
   /** This says which observations count as progress, and which start a time bound. */
-  readonly meanings: Meanings;
+  readonly progressAndBounds: ProgressAndBoundLookup;
   readonly folds: Folds;
   /** This keeps the run's observations, until the monitors check them at its end. */
-  readonly observed: ObservationBuffer;
+  readonly observationBuffer: ObservationBuffer;
 
   /** Whether the scenario has made the last child optional. It does so only under the join rule ALL_REQUIRED. */
   readonly isLastOptional: boolean;
   /** Each child has its group at its index. */
-  readonly groups: readonly Group[];
+  readonly groups: readonly ChildGroup[];
   /** A head gives an order to several legs at once. By the order's event number, this has the indexes of the children whose legs get it. */
   readonly addressees: readonly (readonly number[])[];
   /** The parties are the coordinator, the sinks, the second coordinator and the operator, in this order. */
@@ -121,31 +121,31 @@ export class CompositeRun {
     );
     this.listeners = owner;
     this.events = machineEventsOf(compiled);
-    this.engineIds = engineObservationIdsOf(compiled);
-    this.meanings = meaningsOf(compiled);
-    this.observed = new ObservationBuffer(compiled, scenario.composites, act.children.length);
+    this.simulatorObservationIds = engineObservationIdsOf(compiled);
+    this.progressAndBounds = progressAndBoundLookupOf(compiled);
+    this.observationBuffer = new ObservationBuffer(compiled, scenario.composites, act.children.length);
 
     const declaredGroups = act.children.map(groupOf);
     // A first and a last child with machines of their own must both remain required.
     const fewestRequired = Math.max(1, Object.keys(compiled.draft.written?.starts ?? {}).length);
     this.isLastOptional = scenario.optional && act.joinRule === 'ALL_REQUIRED' && act.children.length > fewestRequired;
     this.groups = this.isLastOptional ? declaredGroups.with(-1, 'optional') : declaredGroups;
-    this.addressees = compiled.leg.events.map(({ type }) => this.childrenIn(addresseesOf(type)));
+    this.addressees = compiled.leg.events.map(({ type }) => this.childrenIn(childGroupsOfOrder(type)));
     const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
     this.promisesNeeded = minPostsOf(joinRule, this.preparingCount);
-    this.folds = new Folds(compiled, foldsIn(compiled.draft, joinRule), this.groups);
+    this.folds = new Folds(compiled, foldsOfDraft(compiled.draft, joinRule), this.groups);
 
     this.coordinator = this.addParty('coordinator', 'coordinator', SIDE.coordinator);
     this.sinks = act.children.map(({ child }) => this.addParty(child, 'sink', SIDE.child));
-    this.secondCoordinator = this.addParty(SECOND, 'coordinator', SIDE.secondCoordinator);
+    this.secondCoordinator = this.addParty(SECOND_COORDINATOR_NAME, 'coordinator', SIDE.secondCoordinator);
     this.operator = this.addParty('operator', 'operator', SIDE.operator);
     this.coordinators = [this.coordinator, this.secondCoordinator].slice(0, scenario.coordinators);
     this.composites = Array.from({ length: scenario.composites }, (_, index) => this.addComposite(index));
-    this.laterStartPoint = this.world.point(POINT.laterStart);
+    this.laterStartPoint = this.world.point(FAULT_POINT_NAMES.laterStart);
     this.outsideSources = (Object.keys(OUTSIDE_FAULT_STIMULI) as OutsideFaultClass[]).map((faultClass) => ({
       faultClass,
-      waitPoint: this.world.point(POINT.waitFor(faultClass)),
-      point: this.world.point(POINT.outside(faultClass)),
+      waitPoint: this.world.point(FAULT_POINT_NAMES.waitFor(faultClass)),
+      point: this.world.point(FAULT_POINT_NAMES.outside(faultClass)),
     }));
   }
 
@@ -160,7 +160,7 @@ export class CompositeRun {
   }
 
   /** Names the event that happens now. It is undefined unless a reader wants that, so `nameStep?.(…)` builds no string in vain. */
-  get narrate(): ((what: string) => void) | undefined {
+  get nameStep(): ((what: string) => void) | undefined {
     return this.listeners.narrator === undefined ? undefined : this.tellNarrator;
   }
 
@@ -179,8 +179,8 @@ export class CompositeRun {
     return preparing.filter((child) => this.hasPromised(child)).length >= this.promisesNeeded;
   }
 
-  private childrenIn(groups: readonly Group[]): readonly number[] {
-    return [...this.groups.keys()].filter((childIndex) => groups.includes(this.groups[childIndex] as Group));
+  private childrenIn(groups: readonly ChildGroup[]): readonly number[] {
+    return [...this.groups.keys()].filter((childIndex) => groups.includes(this.groups[childIndex] as ChildGroup));
   }
 
   private get preparingCount(): number {
@@ -210,12 +210,12 @@ export class CompositeRun {
     for (const party of [this.coordinator, this.secondCoordinator]) party.instances.push(instanceOf('head', party));
     this.operator.instances.push(instanceOf('operator', this.operator));
     for (const [childIndex, sink] of this.sinks.entries()) {
-      const child = instanceOf('child', sink, childIndex, startOfChild(draft, childIndex, this.preparingCount));
+      const child = instanceOf('child', sink, childIndex, initialStateOfChild(draft, childIndex, this.preparingCount));
       sink.instances.push(child);
-      composite.add(child, this.groups[childIndex] as Group);
+      composite.add(child, this.groups[childIndex] as ChildGroup);
       for (const coordinator of this.coordinators) {
         const leg = instanceOf('leg', coordinator, childIndex);
-        composite.at(coordinator).legs.push(leg);
+        composite.instanceAt(coordinator).legs.push(leg);
         this.connect(leg, child);
         this.connect(child, leg);
       }
@@ -224,6 +224,10 @@ export class CompositeRun {
   }
 
   private connect(from: Instance, to: Instance): void {
-    from.links.push({ from, to, point: this.world.point(messageOn(`${from.party.name} -> ${to.party.name}`)) });
+    from.links.push({
+      from,
+      to,
+      point: this.world.point(messageFaultPointName(`${from.party.name} -> ${to.party.name}`)),
+    });
   }
 }

@@ -2,7 +2,7 @@
  * This class simulates composites. The world calls its `on…` methods for each event, crash and restart, and they hand the work to the other
  * files of this folder. A run is a function of the draft, the act, the scenario and the faults, and of nothing else.
  */
-import { BOUNDS } from '../../../../model/names.ts';
+import { TIME_BOUND_NAMES } from '../../../../model/names.ts';
 import { type Act, whyNotSimulable } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
@@ -12,26 +12,26 @@ import type { PartyState } from '../../../run/timeline/party-states.ts';
 import type { Faults } from '../../../simulator/faults.ts';
 import type { Link, MachineEvent, SimulatedTimer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
-import { NO_CAUSE, type Protocol, type VisibleFault } from '../../../simulator/world.ts';
+import { NO_CAUSE, type Protocol, type RecordedNetworkFault } from '../../../simulator/world.ts';
 import type { RunOutcome, Simulation } from '../../../system.ts';
 import {
   endOutage,
+  finishDelayedWrite,
   type LogReplyIndex,
   ownerOfRegister,
   replyArrives,
   replyToMachine,
   requestArrives,
-  writeLate,
 } from './decision-log.ts';
 import { DrawnCompositeFaults } from './drawn-faults.ts';
 import { deliverToChild, deliverToLeg } from './messages.ts';
-import { observe, observeAt } from './observations.ts';
+import { observe, observeAtInstance } from './observations.ts';
 import { injectOutsideFault } from './outside-faults.ts';
-import { type Bound, type Composite, type Instance, type LogCall, NO_CHILD, type Process } from './parties.ts';
-import { react, step } from './reactions.ts';
+import { type Composite, type Instance, type LogCall, NO_CHILD, type Process, type TimeBoundName } from './parties.ts';
+import { stepAndReactToFolds, stepMachineInstance } from './reactions.ts';
 import { type CompositeEvent, CompositeRun } from './run.ts';
 import { beginRun, endRun, issuedObservationIdOf } from './start-and-end.ts';
-import { hasBoundPassed, startBound } from './time-bounds.ts';
+import { hasBoundPassed, startTimeBound } from './time-bounds.ts';
 
 const OBSERVATIONS_OF_FAULTS = {
   partition: 'cutOff',
@@ -62,7 +62,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     this.counters = new Counters(compiled.monitors.length);
     this.current = new CompositeRun(compiled, act, scenario, this);
     this.issuedId = issuedObservationIdOf(this.current);
-    this.violatedAt = this.current.observed.violatedAt;
+    this.violatedAt = this.current.observationBuffer.violatedAt;
   }
 
   /** Runs until only retries are left, or until the limit of steps. Returns true in the first case. */
@@ -77,7 +77,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
 
   /** Makes a run, and leaves it to the caller which properties are checked. */
   finishUnder(faults: Faults): FinishedRun {
-    const { observed, world } = this.current;
+    const { observationBuffer: observed, world } = this.current;
     const quiet = this.runToEnd(faults);
     return { quiet, verdictsOn: observed.checkLater(world.observations) };
   }
@@ -87,8 +87,8 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const run = this.current;
     const quiet = this.runToEnd(faults);
     /** No party depends on the monitors, so they run over all observations at the end. */
-    const violated = run.observed.check(run.world.observations, this.counters);
-    return { violated, events: run.world.steps, quiet, hash: run.observed.hash };
+    const violated = run.observationBuffer.check(run.world.observations, this.counters);
+    return { violated, events: run.world.steps, quiet, hash: run.observationBuffer.hash };
   }
 
   // ---- events -------------------------------------------------------------------------------------------------------
@@ -106,10 +106,10 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const { owner, index } = timer;
     timer.stop();
     run.world.steps++;
-    run.narrate?.(`timer ${this.compiled.timers[index]} of ${owner.name}`);
-    observe(run, run.engineIds.timerFired(owner.party.side, index), owner.composite, owner.child);
+    run.nameStep?.(`timer ${this.compiled.timers[index]} of ${owner.name}`);
+    observe(run, run.simulatorObservationIds.timerFired(owner.party.side, index), owner.composite, owner.child);
     const { timers } = owner.machine === 'child' ? run.events.child : run.events.head;
-    react(run, owner, timers[index]);
+    stepAndReactToFolds(run, owner, timers[index]);
     this.crashIfDue(owner.party);
   }
 
@@ -123,7 +123,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
         this.deliverReply(event.call, requestArrives(run, event.call));
         break;
       case 'log writes late':
-        this.deliverReply(event.call, writeLate(run, event.call));
+        this.deliverReply(event.call, finishDelayedWrite(run, event.call));
         break;
       case 'log reply arrives':
         this.deliverReply(event.call, replyArrives(run, event.call, event.reply));
@@ -143,8 +143,12 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     }
   }
 
-  onNetworkFault(fault: VisibleFault, { from }: Link<Instance>): void {
-    observeAt(this.current, from.composite.at(from.party), this.current.engineIds[OBSERVATIONS_OF_FAULTS[fault]]);
+  onNetworkFault(fault: RecordedNetworkFault, { from }: Link<Instance>): void {
+    observeAtInstance(
+      this.current,
+      from.composite.instanceAt(from.party),
+      this.current.simulatorObservationIds[OBSERVATIONS_OF_FAULTS[fault]],
+    );
   }
 
   /** A coordinator that is down begins the composite once it is back. */
@@ -158,10 +162,10 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     }
     const isFirstCoordinator = party === run.coordinator;
     world.steps++;
-    run.narrate?.(`start of ${composite.name}${isFirstCoordinator ? '' : ` by ${party.name}`}`);
-    if (isFirstCoordinator) startBound(run, 'T_collect', composite, NO_CHILD);
+    run.nameStep?.(`start of ${composite.name}${isFirstCoordinator ? '' : ` by ${party.name}`}`);
+    if (isFirstCoordinator) startTimeBound(run, 'T_collect', composite, NO_CHILD);
     const isHandleCurrent = this.act.compositeHandle === 'current' && !composite.isHandleRevoked;
-    react(run, head, isHandleCurrent ? events.head.start : events.head.startRevoked);
+    stepAndReactToFolds(run, head, isHandleCurrent ? events.head.start : events.head.startRevoked);
     this.crashIfDue(party);
   }
 
@@ -173,24 +177,29 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const { party } = caller;
     caller.awaitedCall = undefined;
     // A time bound does not count the time for which the party has waited.
-    party.lastExcuseAt = run.world.now;
-    observe(run, run.engineIds.logAnswered(party.side, access, reply), caller.composite, caller.child);
-    react(run, caller, run.events.logReplies[party.role][replyToMachine(call, reply)]);
+    party.lastUnblockedAt = run.world.now;
+    observe(run, run.simulatorObservationIds.logAnswered(party.side, access, reply), caller.composite, caller.child);
+    stepAndReactToFolds(run, caller, run.events.logReplies[party.role][replyToMachine(call, reply)]);
     this.crashIfDue(party);
   }
 
-  private reportBound(instance: Instance, bound: Bound): void {
+  private reportBound(instance: Instance, bound: TimeBoundName): void {
     const run = this.current;
-    run.narrate?.(`bound ${bound} of ${instance.name}`);
-    observe(run, run.engineIds.bounds[BOUNDS.indexOf(bound)] as number, instance.composite, instance.child);
+    run.nameStep?.(`bound ${bound} of ${instance.name}`);
+    observe(
+      run,
+      run.simulatorObservationIds.bounds[TIME_BOUND_NAMES.indexOf(bound)] as number,
+      instance.composite,
+      instance.child,
+    );
   }
 
   /** The sweeper is an operator that tries to abort every composite, long after its reservations have ended. */
   private sweep(composite: Composite): void {
     const run = this.current;
     run.world.steps++;
-    run.narrate?.(`sweep of ${composite.name}`);
-    step(run, composite.at(run.operator), run.events.operator.abort);
+    run.nameStep?.(`sweep of ${composite.name}`);
+    stepMachineInstance(run, composite.instanceAt(run.operator), run.events.operator.abort);
   }
 
   // ---- crashes ------------------------------------------------------------------------------------------------------
@@ -205,12 +214,12 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   onCrash(party: Process): void {
     const run = this.current;
     party.crashes++;
-    run.narrate?.(`crash of ${party.name}`);
+    run.nameStep?.(`crash of ${party.name}`);
     for (const instance of party.instances) {
-      observeAt(run, instance, run.engineIds.crashed);
+      observeAtInstance(run, instance, run.simulatorObservationIds.crashed);
       instance.awaitedCall = undefined;
       for (const timer of instance.timers) timer.stop();
-      step(run, instance, party.role === 'sink' ? run.events.child.crash : run.events.head.crash);
+      stepMachineInstance(run, instance, party.role === 'sink' ? run.events.child.crash : run.events.head.crash);
     }
   }
 
@@ -219,16 +228,16 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const run = this.current;
     const { world, events } = run;
     const isCoordinator = party.role === 'coordinator';
-    party.lastExcuseAt = world.now;
+    party.lastUnblockedAt = world.now;
     world.steps++;
-    run.narrate?.(`restart of ${party.name}`);
+    run.nameStep?.(`restart of ${party.name}`);
     for (const instance of party.instances) {
-      const { register, isHandleRevoked } = instance.composite;
+      const { logState: register, isHandleRevoked } = instance.composite;
       if (isCoordinator && this.compiled.log.tags[register]?.has('committed')) this.counters.restartsOnCommit++;
-      observeAt(run, instance, run.engineIds.restarted);
+      observeAtInstance(run, instance, run.simulatorObservationIds.restarted);
       /** A coordinator has missed a revocation that came while it was down. */
-      if (isCoordinator && isHandleRevoked) step(run, instance, events.head.handleRevoked);
-      react(run, instance, isCoordinator ? events.head.restart : events.child.restart);
+      if (isCoordinator && isHandleRevoked) stepMachineInstance(run, instance, events.head.handleRevoked);
+      stepAndReactToFolds(run, instance, isCoordinator ? events.head.restart : events.child.restart);
     }
     this.crashIfDue(party);
   }
@@ -255,12 +264,12 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const run = this.current;
     const composite = run.composites[index] as Composite;
     const stateOf = (party: Process): PartyState => {
-      const { machine, state } = composite.at(party);
+      const { machine, state } = composite.instanceAt(party);
       return { party: party.name, table: this.compiled[machine], state };
     };
     return [
       ...[run.coordinator, run.secondCoordinator, ...run.sinks].map(stateOf),
-      { party: 'log', table: this.compiled.log, state: ownerOfRegister(run, composite).register },
+      { party: 'log', table: this.compiled.log, state: ownerOfRegister(run, composite).logState },
       stateOf(run.operator),
     ];
   }

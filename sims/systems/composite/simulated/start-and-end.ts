@@ -9,7 +9,12 @@ import type { CompositeRun } from './run.ts';
 import { hasEverPromised } from './time-bounds.ts';
 
 /** Returns the id of each composite's first observation, which names its children and its join rule. */
-export function issuedObservationIdOf({ act, groups, engineIds, isLastOptional }: CompositeRun): number {
+export function issuedObservationIdOf({
+  act,
+  groups,
+  simulatorObservationIds: engineIds,
+  isLastOptional,
+}: CompositeRun): number {
   const children = act.children.map(({ child }, index) => ({
     child,
     required: groups[index] !== 'optional',
@@ -20,13 +25,13 @@ export function issuedObservationIdOf({ act, groups, engineIds, isLastOptional }
 
 export function beginRun(run: CompositeRun, issuedId: number): void {
   const { world, timing } = run;
-  run.narrate?.('composites issued');
+  run.nameStep?.('composites issued');
   for (const composite of run.composites) {
     observe(run, issuedId, composite);
     for (const coordinator of run.coordinators) {
       const isFirst = composite.index === 0 && coordinator === run.coordinator;
       const wait = isFirst ? undefined : world.faultAt(run.laterStartPoint);
-      world.schedule(wait?.delayMs ?? 0, { kind: 'start', head: composite.at(coordinator) }, NO_CAUSE);
+      world.schedule(wait?.delayMs ?? 0, { kind: 'start', head: composite.instanceAt(coordinator) }, NO_CAUSE);
     }
     // Some drafts have a sweeper, which is an operator that tries to abort every composite long after its start.
     if (run.rules.abortWriters === 'and_sweeper')
@@ -41,7 +46,7 @@ export function beginRun(run: CompositeRun, issuedId: number): void {
  */
 export function endRun(run: CompositeRun, quiet: boolean): void {
   const { rules, switches } = run.compiled.draft;
-  run.narrate?.('end of run');
+  run.nameStep?.('end of run');
   run.world.cause = NO_CAUSE;
   const up = run.coordinators.some(({ isDown }) => !isDown);
   /** In the profile without a log (`mitigation_nocdl`), all parties must be able to reach the coordinator instead. */
@@ -51,9 +56,9 @@ export function endRun(run: CompositeRun, quiet: boolean): void {
   /** A coordinator that is up must decide, unless the draft lets one wait that has restarted. */
   const mustDecide = !run.coordinator.isDown && rules.restartPolicy !== 'wait';
   for (const composite of run.composites) {
-    const A4 = !composite.wasStopped;
+    const A4 = !composite.hadLegalStop;
     /** A7 holds if a coordinator must decide or has written, or if a child has promised (AMB-07). */
     const A7 = mustDecide || composite.hasCoordinatorWritten || composite.children.some(hasEverPromised);
-    observe(run, run.engineIds.runEnded({ quiet, A4, A6, A7, up }), composite);
+    observe(run, run.simulatorObservationIds.runEnded({ quiet, A4, A6, A7, up }), composite);
   }
 }

@@ -9,14 +9,14 @@
  * - `T_close`: all children have posted after a COMMIT.
  */
 import { TIMERS } from '../../../../model/names.ts';
-import type { Bound, BoundBits, Composite, Instance } from './parties.ts';
+import type { BoundBits, Composite, Instance, TimeBoundName } from './parties.ts';
 import type { CompositeRun } from './run.ts';
 
 const RESERVATION = TIMERS.indexOf('reservation');
 const DEADLINE = TIMERS.indexOf('deadline');
 
 /** Returns the bound's bit in `Instance.watchedBounds`. A switch is faster here than a lookup by the name. */
-function bitOf(bound: Bound): BoundBits {
+function bitOf(bound: TimeBoundName): BoundBits {
   switch (bound) {
     case 'T_prepare':
       return 1;
@@ -31,14 +31,14 @@ function bitOf(bound: Bound): BoundBits {
   }
 }
 
-const isWatched = ({ watchedBounds }: Instance, bound: Bound): boolean => (watchedBounds & bitOf(bound)) !== 0;
+const isWatched = ({ watchedBounds }: Instance, bound: TimeBoundName): boolean => (watchedBounds & bitOf(bound)) !== 0;
 
 /** Begins to watch a bound of a child, or of the whole composite, unless it is watched already. */
-export function startBound(run: CompositeRun, bound: Bound, composite: Composite, child: number): void {
+export function startTimeBound(run: CompositeRun, bound: TimeBoundName, composite: Composite, child: number): void {
   const isOfCoordinator = bound === 'T_close' || bound === 'T_collect';
   /** CEF-BND-03 assumes a coordinator that follows its rules: a rogue COMMIT may name children that never prepared. */
   if (isOfCoordinator && run.rules.coordinator !== 'honest') return;
-  const instance = isOfCoordinator ? composite.at(run.coordinator) : composite.children[child];
+  const instance = isOfCoordinator ? composite.instanceAt(run.coordinator) : composite.children[child];
   if (instance === undefined || isWatched(instance, bound)) return;
   if (bound === 'T_abort' && run.groups[child] === 'optional') return;
   instance.watchedBounds |= bitOf(bound);
@@ -48,7 +48,7 @@ export function startBound(run: CompositeRun, bound: Bound, composite: Composite
 /** Whether a required child has ever promised. Its promise has started T_abort, which is watched for the rest of the run. */
 export const hasEverPromised = (child: Instance): boolean => isWatched(child, 'T_abort');
 
-function endOf({ world: { now }, timing }: CompositeRun, bound: Bound, { party }: Instance): number {
+function endOf({ world: { now }, timing }: CompositeRun, bound: TimeBoundName, { party }: Instance): number {
   const { responseTime, retry, faultsEndAt, longestTtl } = timing;
   switch (bound) {
     case 'T_prepare':
@@ -68,7 +68,7 @@ function endOf({ world: { now }, timing }: CompositeRun, bound: Bound, { party }
  * A bound that is due has passed only if nothing has hindered the party, such as a crash or a wait for the log, for as long as it may take (AMB-26, AMB-27).
  * Otherwise it is due again later. Every bound passes once in a run, but T_hold passes once for each HOLD.
  */
-export function hasBoundPassed(run: CompositeRun, instance: Instance, bound: Bound): boolean {
+export function hasBoundPassed(run: CompositeRun, instance: Instance, bound: TimeBoundName): boolean {
   if (run.hasSlowClock) return false;
   /** What a restarted coordinator does about an empty log depends on the draft (AMB-28), so its deadline is not checked after a crash. */
   if (bound === 'T_collect' && instance.party.crashes > 0) return false;
@@ -80,7 +80,7 @@ export function hasBoundPassed(run: CompositeRun, instance: Instance, bound: Bou
   return true;
 }
 
-function isExcused(run: CompositeRun, instance: Instance, bound: Bound): boolean {
+function isExcused(run: CompositeRun, instance: Instance, bound: TimeBoundName): boolean {
   /** Answering a prepare does not need the log, so an outage is no excuse. */
   if (bound === 'T_prepare') return isBlocked(instance);
   if (bound === 'T_close') return instance.composite.preparing.some((child) => isOrWasHindered(run, child));
@@ -92,6 +92,6 @@ const isBlocked = ({ party, awaitedCall }: Instance): boolean => party.isDown ||
 
 /** A party is also excused while it cannot reach the log, and for one response time and one retry after it has restarted, regained the log or got its reply. */
 function isOrWasHindered({ world: { now }, timing }: CompositeRun, instance: Instance): boolean {
-  const { noLogUntil, lastExcuseAt } = instance.party;
+  const { logUnreachableUntil: noLogUntil, lastUnblockedAt: lastExcuseAt } = instance.party;
   return isBlocked(instance) || now < noLogUntil || now - lastExcuseAt < timing.responseTime + timing.retry;
 }

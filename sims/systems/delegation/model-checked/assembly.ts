@@ -5,15 +5,15 @@
  */
 import type { DelegatorEvent } from '../../../../model/delegation/delegator-events.ts';
 import type { DelegationDraft } from '../../../../model/delegation/draft.ts';
-import { delegationMachineOf, needsOfTask } from '../../../../model/delegation/machines.ts';
+import { cacheKeysOfTask, delegationMachineOf } from '../../../../model/delegation/machines.ts';
 import type { DelegationMessage } from '../../../../model/delegation/messages.ts';
 import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
-import { APPROVAL_FLAWS, FLAWS } from '../../../../model/delegation/vocabulary.ts';
+import { APPROVAL_FLAWS, EVIDENCE_FLAWS } from '../../../../model/delegation/vocabulary.ts';
 import { editedTablesOf } from '../../../../model/family/family.ts';
 import { placeholderMachine } from '../../../../model/machine/absent.ts';
 import type { CompositeMessage } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
-import { type Assembly, type Spontaneous, withoutLog } from '../../../model-checker/assembly.ts';
+import { type Assembly, assemblyFieldsWithoutLog, type SpontaneousEvent } from '../../../model-checker/assembly.ts';
 import { monitorObserver } from '../../../model-checker/monitor-observer.ts';
 import { CompiledDelegation } from '../compiled-delegation.ts';
 import type { Delegation } from '../delegation.ts';
@@ -28,13 +28,13 @@ export function delegationAssembly(
   const compiled = new CompiledDelegation(draft, delegation, properties);
   return {
     children: 1,
-    ...withoutLog(),
+    ...assemblyFieldsWithoutLog(),
     head: placeholderMachine('no party above both'),
     child: delegationMachineOf(draft, delegation, 'delegator'),
     leg: delegationMachineOf(draft, delegation, 'organization'),
     timers: compiled.timers.map(({ name }) => name),
-    // These are the types of the messages that a draft file adds. `needsOfTask` is the key of the file's machines for this task.
-    addedMessages: editedTablesOf(draft, needsOfTask(delegation)).messages,
+    // These are the types of the messages that a draft file adds. `cacheKeysOfTask` is the key of the file's machines for this task.
+    addedMessages: editedTablesOf(draft, cacheKeysOfTask(delegation)).messages,
     facts: [],
     triggers: [],
     budgets: delegationBudgets(bounds),
@@ -46,7 +46,7 @@ export function delegationAssembly(
     eventsAtLeg: (message) => eventsAtOrganization(message, bounds),
     partyNames: { child: 'delegator', leg: 'organization' },
     observer: monitorObserver(compiled, {
-      prologue: compiled.delegated(),
+      prologue: compiled.idOfTaskDelegated(),
       end: compiled.observationId('engine', { type: 'task.ended', quiet: true }),
       roleOf: (source) => (source === 'child' ? 'delegator' : source === 'leg' ? 'organization' : 'engine'),
       fired: (_party, timer) => compiled.timers[timer]?.fired as number,
@@ -74,13 +74,13 @@ function eventsAtOrganization(message: CompositeMessage, { refusals }: Delegatio
 }
 
 /** These two build a spontaneous event at one of the parties. An event with a budget is a fault. */
-const atDelegator = (name: string, event: DelegatorEvent, budget?: string): Spontaneous => ({
+const atDelegator = (name: string, event: DelegatorEvent, budget?: string): SpontaneousEvent => ({
   name,
   at: 'child',
   event,
   ...(budget === undefined ? {} : { budget }),
 });
-const atOrganization = (name: string, event: OrganizationEvent, budget?: string): Spontaneous => ({
+const atOrganization = (name: string, event: OrganizationEvent, budget?: string): SpontaneousEvent => ({
   name,
   at: 'leg',
   event,
@@ -92,7 +92,7 @@ const budgetOfRestarts = ({ restarts }: DelegationBounds, of: 'delegator' | 'org
   restarts === 'one each' ? `${of} restarts` : undefined;
 
 /** An acknowledgement says that all effects are `reversed`, and a declaration that there was `nothing` to reverse. */
-function delegatorEvents(bounds: DelegationBounds): readonly Spontaneous[] {
+function delegatorEvents(bounds: DelegationBounds): readonly SpontaneousEvent[] {
   return [
     atDelegator('the task is delegated', { type: 'DELEGATE' }),
     atDelegator('the task is revoked', { type: 'REVOKE' }, 'revocations'),
@@ -110,7 +110,7 @@ function delegatorEvents(bounds: DelegationBounds): readonly Spontaneous[] {
         ]
       : []),
     ...(bounds.forgeries
-      ? FLAWS.flatMap((flaw) => [
+      ? EVIDENCE_FLAWS.flatMap((flaw) => [
           atDelegator(`an acknowledgement arrives (${flaw})`, {
             type: 'EVIDENCE',
             evidence: 'acknowledgement',
@@ -132,7 +132,7 @@ function delegatorEvents(bounds: DelegationBounds): readonly Spontaneous[] {
  * A call is `unseen` if it belongs to a task that the organization has forgotten, or has created twice. A run repeats
  * if the work is resumed from a checkpoint, or if the answer to a call was lost.
  */
-function organizationEvents(bounds: DelegationBounds): readonly Spontaneous[] {
+function organizationEvents(bounds: DelegationBounds): readonly SpontaneousEvent[] {
   return [
     atOrganization('a call takes effect', { type: 'CALL.lands' }),
     atOrganization('a call ends without effect', { type: 'CALL.ends' }),

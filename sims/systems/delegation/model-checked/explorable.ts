@@ -1,9 +1,9 @@
 /** This file prepares a delegated task for the replay of a failure that a search has found. */
 import * as z from 'zod';
-import { type Explorable, explorableOf } from '../../../model-checker/explorer/explorable.ts';
-import { FAIR } from '../../../model-checker/liveness/fairness.ts';
+import { type ExplorerInput, explorerInputOf } from '../../../model-checker/explorer/explorable.ts';
+import { ALL_FAIRNESS_ASSUMPTIONS } from '../../../model-checker/liveness/fairness.ts';
 import { type DelegationSystem, delegationSchema } from '../system.ts';
-import { SAFETY, searchableTask } from './verification.ts';
+import { searchableTask, TASK_SAFETY_PROPERTIES } from './verification.ts';
 
 const budget = z.int().min(0).max(15);
 
@@ -31,11 +31,12 @@ export const taskSettingSchema = z.strictObject({
 export const taskExplorable = (
   system: DelegationSystem,
   { delegation, bounds }: z.infer<typeof taskSettingSchema>,
-): Explorable =>
-  explorableOf(
+): ExplorerInput =>
+  explorerInputOf(
     system,
     delegation.taskId,
     searchableTask(system.draftFor(delegation), delegation, bounds),
-    SAFETY,
-    ({ kind }) => (kind === 'safety' ? { ...FAIR, onlyChildTimersFire: true } : FAIR),
+    TASK_SAFETY_PROPERTIES,
+    ({ kind }) =>
+      kind === 'safety' ? { ...ALL_FAIRNESS_ASSUMPTIONS, onlyChildTimersFire: true } : ALL_FAIRNESS_ASSUMPTIONS,
   );

@@ -5,21 +5,21 @@
 import type { DelegationDraft } from '../../../../model/delegation/draft.ts';
 import { GATE_ALERT } from '../../../../properties/delegation/alert.ts';
 import { DELEGATION_PROPERTIES } from '../../../../properties/registry.ts';
-import type { Searchable } from '../../../model-checker/assembly.ts';
+import type { ModelWithinBounds } from '../../../model-checker/assembly.ts';
 import type { ClosureScope } from '../../../model-checker/liveness/closure.ts';
-import type { Slices } from '../../../model-checker/slices.ts';
-import { type Verifiable, verifyingAssembly } from '../../../model-checker/verification.ts';
-import type { Verified } from '../../../model-checker/verification-result.ts';
-import { type Limits, NO_CLOSURE } from '../../../model-checker/verification-result.ts';
+import type { InterruptibleWork } from '../../../model-checker/slices.ts';
+import { type VerificationInput, verifyingAssembly } from '../../../model-checker/verification.ts';
+import type { VerificationOutput } from '../../../model-checker/verification-result.ts';
+import { CLOSURE_LEFT_OUT_REASON, type SearchSizeLimits } from '../../../model-checker/verification-result.ts';
 import { whyCannotComeUp } from '../can-come-up.ts';
 import type { Delegation } from '../delegation.ts';
 import { DelegationSystem } from '../system.ts';
 import { delegationAssembly } from './assembly.ts';
 import { type DelegationBounds, namedDelegationBounds } from './bounds.ts';
 
-export const SAFETY = DELEGATION_PROPERTIES.filter(({ kind }) => kind === 'safety');
+export const TASK_SAFETY_PROPERTIES = DELEGATION_PROPERTIES.filter(({ kind }) => kind === 'safety');
 /** GATE-CLOSE says that every obligation ends. That includes GATE-ASK and GATE-ANSWER, the liveness of each single party. */
-export const LIVENESS = DELEGATION_PROPERTIES.filter(({ id }) => id === 'GATE-CLOSE');
+export const TASK_LIVENESS_PROPERTIES = DELEGATION_PROPERTIES.filter(({ id }) => id === 'GATE-CLOSE');
 const MOST_GRAPH_STATES = 400_000;
 /** These faults are left out of the check of closure, because they only add states and help no task to its end. */
 const NOT_NEEDED_FOR_CLOSURE = { writeOffs: 0, forgeries: false, jobs: false } as const;
@@ -53,7 +53,7 @@ export const searchableTask = (
   draft: DelegationDraft,
   delegation: Delegation,
   bounds: DelegationBounds,
-): Searchable => ({
+): ModelWithinBounds => ({
   setting: { delegation, bounds },
   assembly: (properties) => delegationAssembly(draft, delegation, bounds, properties),
   nameOf: () => 'the record',
@@ -68,21 +68,21 @@ export function verifyingDelegation(
     closure,
     mostGraphStates = MOST_GRAPH_STATES,
     ...limits
-  }: Limits & { readonly closure: ClosureScope['kind']; readonly mostGraphStates?: number },
-): Slices<Verified> {
+  }: SearchSizeLimits & { readonly closure: ClosureScope['kind']; readonly mostGraphStates?: number },
+): InterruptibleWork<VerificationOutput> {
   // A search for safety needs no loss, since a message may be late for ever. For liveness a late message must arrive,
   // so only a loss shows whether the message is sent again.
   const closureBounds =
     closure === 'small'
       ? LIVENESS_BOUNDS
       : [{ ...bounds, losses: Math.max(1, bounds.losses), ...NOT_NEEDED_FOR_CLOSURE }];
-  const verifiable: Verifiable = {
+  const verifiable: VerificationInput = {
     system: { ...new DelegationSystem(draft), ...draft },
     name: delegation.taskId,
     bounds: namedDelegationBounds(bounds),
     searched: searchableTask(draft, delegation, bounds),
-    safety: SAFETY,
-    liveness: closure === 'left out' ? [] : LIVENESS,
+    safety: TASK_SAFETY_PROPERTIES,
+    liveness: closure === 'left out' ? [] : TASK_LIVENESS_PROPERTIES,
     ...(closure !== 'left out' && {
       // GATE-ALERT asks for an alert even if the organization falls silent, so that only the delegator's timers fire.
       // It is checked in the setting with a revocation.
@@ -98,7 +98,7 @@ export function verifyingDelegation(
     },
     // An excuse says why a property need not be exercised for a pass. It is null if the property must be.
     excuse: ({ id, kind }) => {
-      if (id === 'GATE-CLOSE') return closure === 'left out' ? NO_CLOSURE : null;
+      if (id === 'GATE-CLOSE') return closure === 'left out' ? CLOSURE_LEFT_OUT_REASON : null;
       return kind === 'safety'
         ? whyCannotComeUp(id, delegation)
         : 'a part of GATE-CLOSE here; finality sim judges it by itself';

@@ -9,7 +9,7 @@ import { DrawnFaults, type FaultPoint, type NetworkFault } from '../../../simula
 import type { Simulation } from '../../../system.ts';
 import type { Departure } from '../plan-entries.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationFaults, type DelegationScenario } from '../scenario.ts';
-import { CALL, DELEGATOR, LATENCY, ROLES } from '../timing.ts';
+import { CALL_DURATION_MS, DELEGATOR, LATENCY, TASK_PARTY_ROLES } from '../timing.ts';
 import type { OutsideEvent } from './outside-events.ts';
 import type { Task, TaskParty } from './parties.ts';
 
@@ -45,7 +45,7 @@ export class DrawnTaskFaults extends DrawnFaults {
     this.scenario = scenario;
     this.choicePoints = [
       'swarm',
-      ...ROLES,
+      ...TASK_PARTY_ROLES,
       ...tasks.flatMap((task) =>
         ['to delegator', 'to organization', 'work', 'people'].map((kind) => choicePointName(kind, task)),
       ),
@@ -57,7 +57,7 @@ export class DrawnTaskFaults extends DrawnFaults {
       if (!scenario.organizationLeaves) return undefined;
       return {
         fault: 'organization gone',
-        atMs: CALL * this.choices.pick(this.choicePoints.indexOf('organization'), MOMENTS),
+        atMs: CALL_DURATION_MS * this.choices.pick(this.choicePoints.indexOf('organization'), MOMENTS),
       };
     });
   }
@@ -100,7 +100,7 @@ export class DrawnTaskFaults extends DrawnFaults {
     );
     this.answer(points.undo, () => {
       if (!this.injects('refusal', work)) return undefined;
-      const isInPart = task.isUndoDivisible && this.choices.pick(work, 2) === 0;
+      const isInPart = task.mayRefuseUndoInPart && this.choices.pick(work, 2) === 0;
       return { fault: isInPart ? 'undo refused in part' : 'undo refused' };
     });
 
@@ -119,7 +119,8 @@ export class DrawnTaskFaults extends DrawnFaults {
       /** The run counts such a fault when its party takes the event. None comes before the first call usually ends. */
       this.answer(point, () => {
         if (!this.isDrawn(fault, people)) return undefined;
-        const atMs = CALL + this.oneOf(this.scenario.delays, people) + this.choices.pick(people, MOMENTS) * timeStepMs;
+        const atMs =
+          CALL_DURATION_MS + this.oneOf(this.scenario.delays, people) + this.choices.pick(people, MOMENTS) * timeStepMs;
         const event = events.length === 1 ? events[0] : this.oneOf(events, people);
         return event && { atMs, event };
       });

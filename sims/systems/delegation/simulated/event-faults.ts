@@ -14,7 +14,7 @@ export const canGetLost = (type: string): boolean => type === 'DELEGATES.reverse
  * For an event in which a call takes effect (`lands`), this returns the event in which the call ends without one. A call is `unseen` if the
  * organization has no record of it.
  */
-export function withoutEffect({ type }: OrganizationEvent): OrganizationEvent | undefined {
+export function callEndingWithoutEffect({ type }: OrganizationEvent): OrganizationEvent | undefined {
   switch (type) {
     case 'CALL.lands':
       return { type: 'CALL.ends' };

@@ -5,7 +5,7 @@
 import type { TaskEffectCounts } from '../../../../model/delegation/calls.ts';
 import type { DelegatorEvent } from '../../../../model/delegation/delegator-events.ts';
 import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
-import { APPROVAL_FLAWS, FLAWS } from '../../../../model/delegation/vocabulary.ts';
+import { APPROVAL_FLAWS, EVIDENCE_FLAWS } from '../../../../model/delegation/vocabulary.ts';
 import type { DelegationFaults } from '../scenario.ts';
 import { DELEGATOR, ORGANIZATION, type TaskSide } from '../timing.ts';
 
@@ -26,7 +26,7 @@ const LATER = 400;
 /** A person or a job asks the delegator to release the budget, to archive the task or to reconcile it. Scenarios call this class `visit`. */
 const JOB_REQUESTS: readonly DelegatorEvent[] = [{ type: 'RELEASE' }, { type: 'ARCHIVE' }, { type: 'RECONCILE' }];
 /** This evidence would free the budget, but has a `flaw`, such as a missing signature. */
-const FORGERIES: readonly DelegatorEvent[] = FLAWS.flatMap((flaw): readonly DelegatorEvent[] => [
+const FORGERIES: readonly DelegatorEvent[] = EVIDENCE_FLAWS.flatMap((flaw): readonly DelegatorEvent[] => [
   { type: 'EVIDENCE', evidence: 'acknowledgement', says: 'reversed', flaw },
   { type: 'EVIDENCE', evidence: 'declaration', says: 'nothing', flaw },
 ]);

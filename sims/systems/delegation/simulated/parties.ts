@@ -3,7 +3,7 @@
  * machine for each task.
  */
 import type { MachineTable } from '../../../../model/machine/table.ts';
-import { type Delay, type FaultPoint, messageOn, stepOf } from '../../../simulator/faults.ts';
+import { crashFaultPointName, type Delay, type FaultPoint, messageFaultPointName } from '../../../simulator/faults.ts';
 import {
   type Actor,
   type Link,
@@ -14,7 +14,7 @@ import {
 import type { World } from '../../../simulator/world.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
 import { taskName } from '../delegation.ts';
-import { DELEGATOR, ORGANIZATION, ROLES, type TaskSide } from '../timing.ts';
+import { DELEGATOR, ORGANIZATION, TASK_PARTY_ROLES, type TaskSide } from '../timing.ts';
 import type { OutsideEvent } from './outside-events.ts';
 
 /** A stimulus is an event that is no message, so it is an automatic event or an outside event. */
@@ -30,7 +30,7 @@ export interface TaskParty extends SimulatedParty {
 }
 
 /** These are the names of the fault points. Each task has its own, which `pointOfTask` names, but there is only one `departure`. */
-export const POINT = {
+export const TASK_FAULT_POINT_NAMES = {
   departure: 'departure of the organization',
   work: 'work',
   call: 'call',
@@ -60,8 +60,15 @@ interface TaskPoints {
 }
 
 export function partyOf(world: TaskWorld, side: TaskSide): TaskParty {
-  const name = ROLES[side];
-  return { name, side, crashPoint: world.point(stepOf(name)), restarts: true, isDown: false, cutOffUntil: 0 };
+  const name = TASK_PARTY_ROLES[side];
+  return {
+    name,
+    side,
+    crashPoint: world.point(crashFaultPointName(name)),
+    restarts: true,
+    isDown: false,
+    cutOffUntil: 0,
+  };
 }
 
 export class TaskMachine implements Actor {
@@ -77,7 +84,7 @@ export class TaskMachine implements Actor {
   }
 
   /** Whether the machine has a transition for this event in its current state. */
-  takes(event: MachineEvent): boolean {
+  hasTransitionFor(event: MachineEvent): boolean {
     const row = this.table.row(this.state, event);
     return this.table.ignored[row] === 0;
   }
@@ -94,7 +101,7 @@ export class Task {
   /** These are the indexes in `AUTOMATIC_EVENTS` of the events that are scheduled and have not come yet. */
   readonly scheduledAutomaticEvents = new Set<number>();
   /** Whether the undo that the organization is trying could be refused in part. */
-  isUndoDivisible = false;
+  mayRefuseUndoInPart = false;
 
   constructor(
     index: number,
@@ -107,7 +114,7 @@ export class Task {
     const link = (from: TaskMachine, to: TaskMachine): Link<TaskMachine> => ({
       from,
       to,
-      point: point(messageOn(`${from.party.name} -> ${to.party.name}`)),
+      point: point(messageFaultPointName(`${from.party.name} -> ${to.party.name}`)),
     });
     const delegator = new TaskMachine(parties[DELEGATOR], this, compiled.delegator);
     const organization = new TaskMachine(parties[ORGANIZATION], this, compiled.organization);
@@ -117,14 +124,14 @@ export class Task {
     this.links = [link(delegator, organization), link(organization, delegator)];
     this.timers = compiled.timers.map(({ side }, timerIndex) => new SimulatedTimer(this.machines[side], timerIndex));
     this.points = {
-      work: point(POINT.work),
-      call: point(POINT.call),
-      delegateMessage: point(POINT.delegateMessage),
-      undo: point(POINT.undo),
-      end: point(POINT.end),
-      evidence: point(POINT.evidence),
-      timer: point(POINT.timer),
-      outside: outsideEvents.map((_, slot) => point(POINT.outside(slot))),
+      work: point(TASK_FAULT_POINT_NAMES.work),
+      call: point(TASK_FAULT_POINT_NAMES.call),
+      delegateMessage: point(TASK_FAULT_POINT_NAMES.delegateMessage),
+      undo: point(TASK_FAULT_POINT_NAMES.undo),
+      end: point(TASK_FAULT_POINT_NAMES.end),
+      evidence: point(TASK_FAULT_POINT_NAMES.evidence),
+      timer: point(TASK_FAULT_POINT_NAMES.timer),
+      outside: outsideEvents.map((_, slot) => point(TASK_FAULT_POINT_NAMES.outside(slot))),
     };
   }
 

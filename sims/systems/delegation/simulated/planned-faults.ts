@@ -3,13 +3,13 @@
  * injected when the run passes that point for the `nth` time. A fault with a time (`atMs`) becomes an outside event.
  */
 import { eventKey } from '../../../../model/machine/setup.ts';
-import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
+import { crashFaultPointName, messageFaultPointName, PlannedFaults } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
 import { LONGEST_MS, TASK_ENTRY_KINDS, type TaskPlanEntry, type TimedTaskFault } from '../plan-entries.ts';
 import { type DelegationScenario, NO_FAULTS } from '../scenario.ts';
 import type { OutsideEvent } from './outside-events.ts';
-import { POINT, pointOfTask } from './parties.ts';
+import { pointOfTask, TASK_FAULT_POINT_NAMES } from './parties.ts';
 import { DelegationSimulator } from './simulator.ts';
 
 /** A run under a plan draws nothing, so only the limits of this scenario matter. */
@@ -32,12 +32,12 @@ const ONLY_TASK = 0;
 const FIRST_TIME = 1;
 
 const POINT_OF = {
-  'work delayed': POINT.work,
-  'call has no effect': POINT.call,
-  'message to a delegate lost': POINT.delegateMessage,
-  'undo refused': POINT.undo,
-  'undo refused in part': POINT.undo,
-  'answer follows the end': POINT.end,
+  'work delayed': TASK_FAULT_POINT_NAMES.work,
+  'call has no effect': TASK_FAULT_POINT_NAMES.call,
+  'message to a delegate lost': TASK_FAULT_POINT_NAMES.delegateMessage,
+  'undo refused': TASK_FAULT_POINT_NAMES.undo,
+  'undo refused in part': TASK_FAULT_POINT_NAMES.undo,
+  'answer follows the end': TASK_FAULT_POINT_NAMES.end,
 } as const;
 
 const EVENT_TYPES = {
@@ -73,15 +73,15 @@ function faultsOf(plan: readonly TaskPlanEntry[], slots: readonly ReadonlySet<st
     const slot = slots.findIndex((keys, index) => keys.has(key) && !usedSlots.has(index));
     if (slot < 0) return;
     usedSlots.add(slot);
-    faults.add(pointOfTask(POINT.outside(slot), ONLY_TASK), FIRST_TIME, { atMs: entry.atMs, event });
+    faults.add(pointOfTask(TASK_FAULT_POINT_NAMES.outside(slot), ONLY_TASK), FIRST_TIME, { atMs: entry.atMs, event });
   }
 
   for (const entry of plan) {
-    if (entry.fault === 'organization gone') faults.add(POINT.departure, FIRST_TIME, entry);
-    else if (entry.fault === 'crash') faults.add(stepOf(entry.party), entry.afterMessage, entry);
+    if (entry.fault === 'organization gone') faults.add(TASK_FAULT_POINT_NAMES.departure, FIRST_TIME, entry);
+    else if (entry.fault === 'crash') faults.add(crashFaultPointName(entry.party), entry.afterMessage, entry);
     else if ('atMs' in entry) addOutside(entry);
     else {
-      const point = 'link' in entry ? messageOn(entry.link) : POINT_OF[entry.fault];
+      const point = 'link' in entry ? messageFaultPointName(entry.link) : POINT_OF[entry.fault];
       faults.add(pointOfTask(point, ONLY_TASK), entry.nth, entry);
     }
   }

@@ -17,13 +17,20 @@ import type { PartyState } from '../../../run/timeline/party-states.ts';
 import type { FaultPoint, Faults } from '../../../simulator/faults.ts';
 import type { Link, MachineEvent, SimulatedTimer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
-import { NO_CAUSE, type Protocol, type VisibleFault, World } from '../../../simulator/world.ts';
+import { NO_CAUSE, type Protocol, type RecordedNetworkFault, World } from '../../../simulator/world.ts';
 import type { RunOutcome, Simulation } from '../../../system.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
 import type { Delegation } from '../delegation.ts';
 import type { Departure } from '../plan-entries.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationScenario } from '../scenario.ts';
-import { DELEGATOR, LATENCY, ORGANIZATION, QUIET, ROLES, TYPES_WITHOUT_PROGRESS } from '../timing.ts';
+import {
+  DELEGATOR,
+  LATENCY,
+  ORGANIZATION,
+  QUIET_AFTER_MS,
+  TASK_PARTY_ROLES,
+  TYPES_WITHOUT_PROGRESS,
+} from '../timing.ts';
 import {
   type AutomaticEvent,
   automaticEventsOf,
@@ -32,9 +39,17 @@ import {
   type TraitsBySide,
 } from './automatic-events.ts';
 import { DrawnTaskFaults } from './drawn-faults.ts';
-import { refusalsOf, withoutEffect } from './event-faults.ts';
+import { callEndingWithoutEffect, refusalsOf } from './event-faults.ts';
 import { type OutsideEvent, outsideEventsFor } from './outside-events.ts';
-import { POINT, partyOf, type Stimulus, Task, type TaskMachine, type TaskParty, type TaskWorld } from './parties.ts';
+import {
+  partyOf,
+  type Stimulus,
+  TASK_FAULT_POINT_NAMES,
+  Task,
+  type TaskMachine,
+  type TaskParty,
+  type TaskWorld,
+} from './parties.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -73,7 +88,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
         latency: LATENCY,
         faultsEndAt: faultWindow,
         outagesEndAt: NEVER,
-        quietAfter: QUIET,
+        quietAfter: QUIET_AFTER_MS,
         maximumSteps: maximumEvents,
       },
       this,
@@ -86,7 +101,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       { length: scenario.tasks },
       (_, index) => new Task(index, this.world, this.parties, compiled, this.outsideEvents),
     );
-    this.departurePoint = this.world.point(POINT.departure);
+    this.departurePoint = this.world.point(TASK_FAULT_POINT_NAMES.departure);
     this.monitors = new OnlineMonitors(compiled.jointMonitor, compiled.observationIds, scenario.tasks);
     this.violatedAt = this.monitors.violatedAt;
     this.counters = new Counters(compiled.jointMonitor.monitors.length);
@@ -145,7 +160,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   /** Schedules the start of a task, and those of its outside events that are due in this run. */
   private delegate(task: Task): void {
-    this.observe(this.compiled.delegated(), task);
+    this.observe(this.compiled.idOfTaskDelegated(), task);
     this.scheduleIn(LATENCY * task.index, task.machines[DELEGATOR], { type: 'DELEGATE' });
     for (const [slot, point] of task.points.outside.entries()) {
       const due = this.world.faultAt(point);
@@ -165,7 +180,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     const event = this.eventAfterFaults(to, message);
     /** An ignored message is narrated too, so that a replay under a draft that reacts to it differs at this step. */
     this.narrateEvent(to, event, 'reaches the');
-    if (!to.takes(event)) return;
+    if (!to.hasTransitionFor(event)) return;
     this.step(to, event);
     this.world.crashIfDue(to.party);
   }
@@ -187,7 +202,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       return;
     }
     const event = this.eventAfterFaults(to, intended);
-    if (!to.takes(event)) return;
+    if (!to.hasTransitionFor(event)) return;
     if (fault !== undefined) this.counters.countInjection(DELEGATION_FAULT_CLASSES.indexOf(fault));
     this.narrateEvent(to, event, 'at the');
     this.step(to, event);
@@ -216,7 +231,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     }
   }
 
-  onNetworkFault(fault: VisibleFault, { to }: Link<TaskMachine>, message: MachineEvent): void {
+  onNetworkFault(fault: RecordedNetworkFault, { to }: Link<TaskMachine>, message: MachineEvent): void {
     const type = to.table.events[message]?.type;
     if (fault === 'partition') this.observeFault('neither side reaches the other');
     else this.observeFault(`${type} ${fault === 'message lost' ? 'lost' : 'repeated'}`, to.task);
@@ -229,7 +244,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
    */
   goesOnAtStandstill(): boolean {
     if (!this.isOrganizationGone) return false;
-    const verdicts = this.monitors.effectsIfObserved(this.idOfEnd(true));
+    const verdicts = this.monitors.verdictsIfObserved(this.idOfEnd(true));
     const isViolated = verdicts.some(({ violated }) => violated.length > 0);
     const isDecided = verdicts.every(({ unjudged }) => unjudged.length === 0);
     if (isViolated || isDecided) return false;
@@ -248,13 +263,13 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   private eventAfterFaults({ party, task, table }: TaskMachine, event: MachineEvent): MachineEvent {
     if (party.side !== ORGANIZATION) return event;
     const intended = table.events[event] as OrganizationEvent;
-    const callWithoutEffect = withoutEffect(intended);
+    const callWithoutEffect = callEndingWithoutEffect(intended);
     if (callWithoutEffect !== undefined)
       return this.world.faultAt(task.points.call) === undefined ? event : table.event(callWithoutEffect);
     const refusals = refusalsOf(intended);
     if (refusals.length === 0) return event;
     // `drawn-faults.ts` reads this field when the next line asks for a fault, to know whether it may draw a partial refusal.
-    task.isUndoDivisible = refusals.length > 1;
+    task.mayRefuseUndoInPart = refusals.length > 1;
     const due = this.world.faultAt(task.points.undo);
     if (due === undefined) return event;
     // A partial refusal comes first in the list, and a complete one last.
@@ -282,7 +297,8 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   /** Records an observation that a machine has made. Repeated requests and the like (`TYPES_WITHOUT_PROGRESS`) are no progress of the run. */
   private report({ party, task }: TaskMachine, body: ObservationBody): void {
     const { world } = this;
-    if (!this.idsOfBodies.has(body)) this.idsOfBodies.set(body, this.compiled.observationId(ROLES[party.side], body));
+    if (!this.idsOfBodies.has(body))
+      this.idsOfBodies.set(body, this.compiled.observationId(TASK_PARTY_ROLES[party.side], body));
     if (!TYPES_WITHOUT_PROGRESS.has(body.type)) world.lastProgressAt = world.now;
     this.observe(this.idsOfBodies.get(body) as number, task);
     /**
@@ -316,9 +332,9 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     const { world } = this;
     const { scheduledAutomaticEvents, points } = to.task;
     for (const [index, { side, event, delayMs, yieldsTo }] of this.automaticEvents.entries()) {
-      if (side !== to.party.side || scheduledAutomaticEvents.has(index) || !to.takes(event)) continue;
+      if (side !== to.party.side || scheduledAutomaticEvents.has(index) || !to.hasTransitionFor(event)) continue;
       // Calls end one after the other, so a call of which the organization has no record yields to the recorded call.
-      if (yieldsTo !== undefined && to.takes(yieldsTo)) continue;
+      if (yieldsTo !== undefined && to.hasTransitionFor(yieldsTo)) continue;
       scheduledAutomaticEvents.add(index);
       world.schedule(world.now + delayMs + (world.faultAt(points.work)?.delayMs ?? 0), { to, event });
     }
@@ -328,7 +344,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   private send({ party, task }: TaskMachine, message: DelegationMessage): void {
     const link = task.links[party.side];
     if (this.world.isCut(link) || this.isOrganizationGone) return;
-    const outcome = this.world.send(link, this.compiled.eventOfMessage(ROLES[link.to.party.side], message));
+    const outcome = this.world.send(link, this.compiled.eventOfMessage(TASK_PARTY_ROLES[link.to.party.side], message));
     if (outcome === 'on its way' && party.side === ORGANIZATION) this.misrouteIfDue(task, message);
   }
 

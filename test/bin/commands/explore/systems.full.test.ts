@@ -1,7 +1,7 @@
 /** Systems of one's own in `finality explore`: the way to a violation, and failures that are saved and opened. */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openedFailure } from '../../../../bin/commands/explore/opened-failure.ts';
+import { openSavedFailure } from '../../../../bin/commands/explore/opened-failure.ts';
 import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
 import { genericExploration } from '../../../../bin/commands/extras/own-models/explore.ts';
 import unfenced from '../../../../examples/systems/lease-unfenced.ts';
@@ -12,12 +12,12 @@ import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.t
 import type { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
 import { replay, simulate, verify } from '../../../../index.ts';
 import { parsed } from '../../../../model/input.ts';
-import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts';
+import { loadUserSystem } from '../../../../runs/extras/own-models/own-system.ts';
 import { systemFrom } from '../../../../runs/inputs/recorded-system.ts';
 import { systemNamed } from '../../../../runs/kinds/engines.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 
-const made = (system: object) => ownSystemFrom('inline-system.ts', system) as GenericSystem;
+const made = (system: object) => loadUserSystem('inline-system.ts', system) as GenericSystem;
 const right = twoPhase(3);
 const lossy = { ...right, network: { loses: true, repeats: true } };
 const example = (path: string) =>
@@ -78,11 +78,11 @@ describe('a failure opens at its violation', () => {
     for (const { failures } of found) {
       expect(failures.length).toBeGreaterThan(0);
       for (const failure of failures) {
-        const opened = await openedFailure(failure, () => parsed(systemFrom('inline-system.ts', 'system', system)));
+        const opened = await openSavedFailure(failure, () => parsed(systemFrom('inline-system.ts', 'system', system)));
         if (!opened.ok) throw new Error(opened.problems[0]?.reason);
         const { exploration, taken, origin } = opened.value;
         expect(origin).toBe(`This is the failure ${failure.id}.`);
-        expect(exploration.at(taken)?.violated).toContain(failure.property);
+        expect(exploration.placeAfter(taken)?.violated).toContain(failure.property);
       }
     }
   });

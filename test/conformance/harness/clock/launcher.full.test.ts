@@ -9,7 +9,7 @@ import { Followers } from '../../../../conformance/harness/clock/followers.ts';
 import { SharedClock } from '../../../../conformance/harness/clock/shared-clock.ts';
 import { tracerOf } from '../../../../conformance/harness/clock/threads.ts';
 import { DAY, MINUTE } from '../../../../conformance/harness/effects-file/lengths.ts';
-import { procFile, signal, withDescendants } from '../../../../conformance/io/launch/tree.ts';
+import { readProcFile, signalIgnoringErrors, withDescendants } from '../../../../conformance/io/launch/tree.ts';
 import { folder } from '../../../bin/folder.ts';
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -38,14 +38,14 @@ afterEach(() => followers.close());
 
 const options = () => ({ cwd: path, env: { ...process.env, ...followers.clock.environment } });
 const shell = (command: string): string => String(execFileSync('sh', ['-c', command], options())).trim();
-const isAlive = (pid: number): boolean => /\) [^Z]/.test(procFile(`${pid}/stat`));
+const isAlive = (pid: number): boolean => /\) [^Z]/.test(readProcFile(`${pid}/stat`));
 
 function started(command: string, more = {}) {
   const child = spawn('sh', ['-c', command], { ...options(), detached: true, ...more });
   const pid = Number(child.pid);
   let output = '';
   child.stdout.on('data', (bytes) => (output += bytes));
-  onTestFinished(() => signal(-pid, 'SIGKILL'));
+  onTestFinished(() => signalIgnoringErrors(-pid, 'SIGKILL'));
   const printed = (text: string) => vi.waitFor(() => expect(output).toContain(text), SLOWLY);
   /** Resolves with the id of the program itself. */
   const ready = () => printed('ready').then(() => Number(/ready (\d+)/.exec(output)?.[1]));
@@ -139,9 +139,9 @@ describe('a static program in C', () => {
     await pass(10 * MINUTE);
     /** Linux ends these three with EINTR after a stop. */
     if (!['epoll_wait', 'sigtimedwait', 'semtimedop'].includes(way)) {
-      signal(-pid, 'SIGSTOP');
+      signalIgnoringErrors(-pid, 'SIGSTOP');
       await pass(MINUTE);
-      signal(-pid, 'SIGCONT');
+      signalIgnoringErrors(-pid, 'SIGCONT');
     }
     await pass(2 * MINUTE);
     expect(child.exitCode).toBeNull();
@@ -204,7 +204,7 @@ describe('as without the launcher', () => {
     const program = started('exec ./static signals');
     await program.ready();
     for (let count = 1; count <= 10; count++) {
-      signal(sign * program.pid, 'SIGTERM');
+      signalIgnoringErrors(sign * program.pid, 'SIGTERM');
       await followers.rest(() => false);
       await program.printed('terminated\n'.repeat(count));
     }
@@ -220,7 +220,7 @@ describe('as without the launcher', () => {
     const program = started('exec ./static Sleep');
     await program.ready();
     const processes = withDescendants(program.pid);
-    signal(sign * program.pid, 'SIGKILL');
+    signalIgnoringErrors(sign * program.pid, 'SIGKILL');
     expect(await program.exited).toEqual([null, 'SIGKILL']);
     await vi.waitFor(() => expect(processes.filter(isAlive)).toEqual([]), SLOWLY);
   });
@@ -229,9 +229,9 @@ describe('as without the launcher', () => {
     const program = started('./static leave ./static Sleep; sleep 9999999');
     const daemon = await program.ready();
     const tracer = Number(tracerOf(daemon));
-    onTestFinished(() => void (isAlive(daemon) && signal(daemon, 'SIGKILL')));
+    onTestFinished(() => void (isAlive(daemon) && signalIgnoringErrors(daemon, 'SIGKILL')));
     await followers.rest(() => false);
-    signal(-program.pid, 'SIGKILL');
+    signalIgnoringErrors(-program.pid, 'SIGKILL');
     await expectToFireAfterAWeek(program);
     await vi.waitFor(() => expect([daemon, tracer].filter(isAlive)).toEqual([]), SLOWLY);
   });
@@ -240,10 +240,10 @@ describe('as without the launcher', () => {
     const program = started('exec ./static Sleep');
     await program.ready();
     await followers.rest(() => false);
-    signal(-program.pid, 'SIGSTOP');
+    signalIgnoringErrors(-program.pid, 'SIGSTOP');
     await pass(8 * DAY);
     expect(program.output()).not.toContain('fired');
-    signal(-program.pid, 'SIGCONT');
+    signalIgnoringErrors(-program.pid, 'SIGCONT');
     await followers.rest(() => false);
     await program.printed('fired');
     expect(followers.whyNot).toBeUndefined();

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { z } from 'zod';
 import { HARNESS_METHODS } from '../../../../conformance/kit/contract/harness-methods.ts';
-import { readAs } from '../../../../conformance/kit/contract/read-as.ts';
+import { parseWithSchema } from '../../../../conformance/kit/contract/read-as.ts';
 import { SINK_METHODS } from '../../../../conformance/kit/contract/sink-methods.ts';
 
 const receipt = {
@@ -90,10 +90,10 @@ function* changed(value: unknown): Generator<unknown> {
 
 describe('what is read', () => {
   test.each(MESSAGES)('of %s is what zod reads, whatever is wrong with it', (_, schema, message) => {
-    expect(readAs(schema, message)).toEqual({ success: true, data: schema.parse(message) });
+    expect(parseWithSchema(schema, message)).toEqual({ success: true, data: schema.parse(message) });
     let refused = 0;
     for (const each of changed(message)) {
-      const [quick, slow] = [readAs(schema, each), schema.safeParse(each)];
+      const [quick, slow] = [parseWithSchema(schema, each), schema.safeParse(each)];
       expect({ each, success: quick.success }).toEqual({ each, success: slow.success });
       if (quick.success) expect(quick.data).toEqual(slow.data);
       else refused++;
@@ -105,7 +105,7 @@ describe('what is read', () => {
     ['world.post', HARNESS_METHODS['world.post'].params, (odd: object) => ({ ...POST, act: odd })],
     ['sink.effects', SINK_METHODS['sink.effects'].result, (odd: object) => ({ effects: [{ ...POST, act: odd }] })],
   ] as const)('of %s has no act with half a character: nothing could be its digest', (_, schema, message) => {
-    expect(readAs<unknown>(schema, message(act)).success).toBe(true);
-    expect(readAs<unknown>(schema, message({ name: '\ud800' })).error?.issues[0]?.message).toContain('I-JSON');
+    expect(parseWithSchema<unknown>(schema, message(act)).success).toBe(true);
+    expect(parseWithSchema<unknown>(schema, message({ name: '\ud800' })).error?.issues[0]?.message).toContain('I-JSON');
   });
 });

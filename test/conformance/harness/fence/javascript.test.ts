@@ -11,7 +11,7 @@ import { promisify } from 'node:util';
 import { MessageChannel, Worker } from 'node:worker_threads';
 import * as fc from 'fast-check';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { Fence, UNFENCED_LEAD_MS } from '../../../../conformance/harness/fence/fence.ts';
+import { Fence, MAX_UNFENCED_LEAD_MS } from '../../../../conformance/harness/fence/fence.ts';
 import { currentGuard } from '../../../../conformance/harness/fence/javascript/guard.ts';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { supervisorProgram } from '../../../../conformance/io/power/supervisor-program.ts';
@@ -31,7 +31,7 @@ afterAll(ofTest.remove);
 function raisedFence(): Fence {
   const fence = new Fence({ folder: ofTest.path });
   onTestFinished(() => fence.close());
-  fence.allowsLead(UNFENCED_LEAD_MS + 1);
+  fence.allowsLead(MAX_UNFENCED_LEAD_MS + 1);
   return fence;
 }
 
@@ -54,7 +54,7 @@ const aFenceableJob = aJob.filter(([job]) => canFenceShell || job !== 'child-hel
 test('the clock may lead beside a running shell only if the supervisor fences that shell', async () => {
   const fence = new Fence({ folder: ofTest.path });
   const prepared = await fence.inside(() => prepareJobs(planOf([['child-held', 'a.log', 'sync']]), ofTest.path));
-  const mayLead = fence.allowsLead(UNFENCED_LEAD_MS + 1);
+  const mayLead = fence.allowsLead(MAX_UNFENCED_LEAD_MS + 1);
   prepared.close();
   fence.close();
   expect(mayLead, fence.whyNot).toBe(canFenceShell);
@@ -63,7 +63,7 @@ test('the clock may lead beside a running shell only if the supervisor fences th
 test('nothing outside changes, and the fence says that it has kept something from the program', () =>
   fc.assert(
     fc.asyncProperty(fc.array(aFenceableJob, { minLength: 1, maxLength: 6 }), async (jobs) => {
-      const { before, fence } = await runJobs(jobs, UNFENCED_LEAD_MS + 1);
+      const { before, fence } = await runJobs(jobs, MAX_UNFENCED_LEAD_MS + 1);
       expect(state()).toEqual(before);
       expect(fence.refused ?? fence.ignored[0]).toBeDefined();
     }),
@@ -71,7 +71,7 @@ test('nothing outside changes, and the fence says that it has kept something fro
   ));
 
 test.each(JOBS)('up to ten minutes, the job %s changes the outside', async (job) => {
-  const { before } = await runJobs([[job, 'a.log', 'callback']], UNFENCED_LEAD_MS);
+  const { before } = await runJobs([[job, 'a.log', 'callback']], MAX_UNFENCED_LEAD_MS);
   await waitUntil(async () => JSON.stringify(state()) !== JSON.stringify(before), 30_000);
   expect(state()).not.toEqual(before);
 });

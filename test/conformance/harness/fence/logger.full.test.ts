@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { catchUp, hasNativeWork, waitUntil } from '../../../../conformance/io/clock.ts';
+import { hasPendingNativeIo, letArrivedIoBeRead, waitUntil } from '../../../../conformance/io/clock.ts';
 import { runConformance } from '../../../../index.ts';
 import { folder } from '../../../bin/folder.ts';
 import { installed } from '../../../installed.ts';
@@ -46,8 +46,8 @@ describe.each(['function', 'module'])('as a %s', (form) => {
     const file = written(`${form}-${outcomes[0]}.mts`, withLogger(starter));
     const target = form === 'module' ? `hooks:module:${file}` : (await import(file)).createHooks;
     const run = await runConformance('hooks', target, { cases: ['hooks-time'], acceptWarnings: ['books-not-seen'] });
-    await catchUp();
-    await waitUntil(async () => !hasNativeWork(), 30_000);
+    await letArrivedIoBeRead();
+    await waitUntil(async () => !hasPendingNativeIo(), 30_000);
     const raised = warningsIn(run.result).filter((id) => id !== 'books-not-seen');
     expect(outcomes, run.text).toContain([run.exitCode, ...raised].join(' '));
     expect(readFileSync(today, 'utf8')).toMatch(/^of the developer\n/);

@@ -164,9 +164,9 @@ describe('a body', () => {
   });
 
   it('that is not understood says so', () => {
-    expect(bodyOf({ 'content-encoding': 'gzip' }, Buffer.from(json)).unread).toBe('cannot be unpacked as gzip');
-    expect(bodyOf({}, Buffer.from([8, 1, 18])).unread).toContain('neither JSON');
-    expect(bodyOf({}, Buffer.alloc(0)).unread).toBeUndefined();
+    expect(bodyOf({ 'content-encoding': 'gzip' }, Buffer.from(json)).whyUnparsed).toBe('cannot be unpacked as gzip');
+    expect(bodyOf({}, Buffer.from([8, 1, 18])).whyUnparsed).toContain('neither JSON');
+    expect(bodyOf({}, Buffer.alloc(0)).whyUnparsed).toBeUndefined();
   });
 });
 

@@ -3,10 +3,10 @@
 import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { Backend } from '../../../../conformance/harness/mocks/backend.ts';
 import { Ledger } from '../../../../conformance/harness/mocks/ledger.ts';
-import { sameOf } from '../../../../conformance/harness/mocks/matching.ts';
+import { orderFieldOfCall } from '../../../../conformance/harness/mocks/matching.ts';
 import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
-import { callOf, httpReply, httpRequest } from '../../../../conformance/harness/mocks/request.ts';
-import { asText, jsonIn } from '../../../../conformance/io/values.ts';
+import { httpReply, httpRequest, matchToRoute } from '../../../../conformance/harness/mocks/request.ts';
+import { asText, parseUntrustedJson } from '../../../../conformance/io/values.ts';
 import { specOfOlder } from '../../../extras/effects/older-files.ts';
 
 /** The status, the new states, and the JSON of the answer or else its type and text. */
@@ -22,7 +22,7 @@ export function mock(
   const file = { services: { it: service }, effects: { pay: { ...effect, at: 'it' } } };
   const [spec] = specOfOlder({ format: 'composite-finality/effects', version: 1, ...file }).services;
   if (spec === undefined) throw new Error('no service');
-  const ledger = new Ledger('n', (call) => sameOf(call) ?? asText(call.fields.buyer), tell);
+  const ledger = new Ledger('n', (call) => orderFieldOfCall(call) ?? asText(call.fields.buyer), tell);
   const backend = new Backend(spec, ledger, new AbortController().signal);
   const ask = async (route: string, sent: string | object = '', key?: string, twist?: MockFault): Promise<Told> => {
     const [method = '', url = ''] = route.split(' ');
@@ -33,7 +33,7 @@ export function mock(
       headers,
       body: Buffer.from(typeof sent === 'string' ? sent : JSON.stringify(sent)),
     });
-    const call = callOf(spec, request);
+    const call = matchToRoute(spec, request);
     const {
       reply,
       changes = [],
@@ -43,7 +43,7 @@ export function mock(
     if (decidesAtOnce) decide?.();
     const { status, headers: said, body } = httpReply(reply);
     const moved = changes.map(({ to, isPart }) => (isPart ? 'part' : to)).join();
-    return [status, moved, jsonIn(String(body)) ?? `${said['content-type']} ${body}`];
+    return [status, moved, parseUntrustedJson(String(body)) ?? `${said['content-type']} ${body}`];
   };
   return Object.assign(ask, { ledger });
 }

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LedgerEvent } from '../../../../conformance/harness/mocks/ledger.ts';
 import { isLiveHost, PRESETS } from '../../../../conformance/harness/mocks/presets/index.ts';
-import { eventsOf } from '../../../../conformance/harness/mocks/webhooks.ts';
-import { fieldOf } from '../../../../conformance/io/values.ts';
+import { webhookEventsOf } from '../../../../conformance/harness/mocks/webhooks.ts';
+import { valueAtDottedName } from '../../../../conformance/io/values.ts';
 import { KNOWN } from '../../../known.ts';
 import { mock } from './mock.ts';
 
@@ -49,7 +49,7 @@ describe('PayPal', () => {
       await ask('POST /v2/checkout/orders', order('AUTHORIZE'));
       await ask(`POST ${ORDER}/authorize`);
       await ask(`POST ${AUTHORIZATION}/capture`, body, 'a');
-      const status = async () => fieldOf((await ask(`GET ${AUTHORIZATION}`))[2], 'status');
+      const status = async () => valueAtDottedName((await ask(`GET ${AUTHORIZATION}`))[2], 'status');
       return { ask, status, states: () => ask.ledger.resources.map(({ state, taken }) => `${state} ${taken}`) };
     }
 
@@ -72,7 +72,7 @@ describe('PayPal', () => {
       );
       const [, , capture] = await ask(`POST ${AUTHORIZATION}/capture`, part('3.00'), 'c');
       expect([await status(), states()]).toEqual(['CAPTURED', ['applied 6', 'applied 3']]);
-      await ask(`POST /v2/payments/captures/${fieldOf(capture, 'id')}/refund`);
+      await ask(`POST /v2/payments/captures/${valueAtDottedName(capture, 'id')}/refund`);
       expect(states()).toEqual(['applied 6', 'reverted 3']);
     });
 
@@ -175,7 +175,7 @@ describe('PayPal', () => {
   ])('tells of an approval only if the file lists that event: %j', async (events, expected) => {
     const told: unknown[] = [];
     const service = { name: 'it', preset: 'paypal', effects: [], webhook: { to: 'POST /hook', events } } as const;
-    const tell = (news: LedgerEvent) => told.push(...eventsOf(service, news, String).map(({ json }) => json));
+    const tell = (news: LedgerEvent) => told.push(...webhookEventsOf(service, news, String).map(({ json }) => json));
     await mock({}, { preset: 'paypal' }, tell)('POST /v2/checkout/orders', order('CAPTURE'));
     expect(told).toMatchObject(expected);
   });
@@ -217,7 +217,10 @@ describe('Adyen', () => {
 
   const itemsIn = (told: unknown[]) => (news: LedgerEvent) =>
     told.push(
-      fieldOf(PRESETS.adyen.webhooks.events(news, String)[0]?.json, 'notificationItems.0.NotificationRequestItem'),
+      valueAtDottedName(
+        PRESETS.adyen.webhooks.events(news, String)[0]?.json,
+        'notificationItems.0.NotificationRequestItem',
+      ),
     );
 
   it('names the method of a payment, and holds that of a session if the account captures manually', async () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
-import { leftOf, type Resource } from '../../../../conformance/harness/mocks/resource.ts';
+import { type Resource, remainingAmountOf } from '../../../../conformance/harness/mocks/resource.ts';
 import { PROVIDER_FAULTS } from '../../../../conformance/harness/search/faults.ts';
 import { mock } from './mock.ts';
 
@@ -24,7 +24,7 @@ function faultNamed(name: string | undefined): MockFault {
 
 function textOf(resource: Resource): string {
   const { id, state, substate } = resource;
-  const amount = state === 'held' || state === 'applied' ? ` ${leftOf(resource)}` : '';
+  const amount = state === 'held' || state === 'applied' ? ` ${remainingAmountOf(resource)}` : '';
   return `${id} ${state}${amount}${substate === undefined ? '' : ` (${substate})`}`;
 }
 

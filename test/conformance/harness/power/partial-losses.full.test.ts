@@ -28,7 +28,7 @@ const partialLosses = (syncsOfAWrite: number): LogCase => ({
       scene,
       Array.from({ length: LOSSES }, (_, index) => cutAt(index)),
     );
-    scene.check('CONTRACT-DURABLE', scene.judge().length === 0, 'decisions were lost');
+    scene.check('CONTRACT-DURABLE', scene.checkHistory().length === 0, 'decisions were lost');
   },
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { execute } from '../../../../conformance/harness/search/executor.ts';
+import { executeFault } from '../../../../conformance/harness/search/executor.ts';
 import { alias, type CommonFault } from '../../../../conformance/harness/search/faults.ts';
 
 test.each<readonly [CommonFault, string]>([
@@ -20,7 +20,7 @@ test.each<readonly [CommonFault, string]>([
     for (let left = turns; left > 0; left--) await null;
     ended.push(what);
   };
-  await execute(alias(name), {
+  await executeFault(alias(name), {
     wait: step('wait'),
     carryOut: step('carryOut'),
     kill: step('kill'),

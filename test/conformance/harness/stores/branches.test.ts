@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { branchIdOf, branchStepOf, xidIn } from '../../../../conformance/harness/stores/branches.ts';
-import { kindOf, shapeOf } from '../../../../conformance/harness/stores/statements.ts';
+import { kindOfSqlShape, sqlShapeOf } from '../../../../conformance/harness/stores/statements.ts';
 
 test.each([
   ["PREPARE TRANSACTION 'it''s'", 'prepare', "'it''s'"],
@@ -13,7 +13,7 @@ test.each([
   ["XA BEGIN 'g'", 'start', "'g'"],
   ["xa rollback X'67',X'',1; drop table t", 'rollback', "X'67',X'',1"],
 ])('%s is a step', (text, step, xid) => {
-  expect([branchStepOf(shapeOf(text)), xidIn(text)]).toEqual([step, xid]);
+  expect([branchStepOf(sqlShapeOf(text)), xidIn(text)]).toEqual([step, xid]);
 });
 
 test.each([
@@ -22,7 +22,7 @@ test.each([
   ["insert into notes values ('xa commit')", 'write'],
   ['prepare statement from @text', 'write'],
 ])('%s is none', (text, kind) => {
-  expect([branchStepOf(shapeOf(text)), kindOf(shapeOf(text))]).toEqual([undefined, kind]);
+  expect([branchStepOf(sqlShapeOf(text)), kindOfSqlShape(sqlShapeOf(text))]).toEqual([undefined, kind]);
 });
 
 test('a branch has one id as text, in hexadecimal, and as XA RECOVER lists it', async () => {

@@ -2,10 +2,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { MYSQL } from '../../../../conformance/harness/stores/mysql.ts';
 import { POSTGRES } from '../../../../conformance/harness/stores/postgres.ts';
-import { serverAt } from '../../../../conformance/harness/stores/server-url.ts';
+import { parseServerUrl } from '../../../../conformance/harness/stores/server-url.ts';
 import { withDatabase } from '../../../../runs/extras/campaigns/database.ts';
 
-const accountsAt = (url: string) => serverAt(url, 'STORE', MYSQL).accounts;
+const accountsAt = (url: string) => parseServerUrl(url, 'STORE', MYSQL).accounts;
 
 test('a password goes beyond loopback only if the URL says whether it has TLS', () => {
   expect(() => accountsAt('mysql://app:secret@db.example/shop')).toThrow('says nothing of TLS');
@@ -14,7 +14,7 @@ test('a password goes beyond loopback only if the URL says whether it has TLS', 
 });
 
 test('so does one that the client of PostgreSQL finds in a variable or a file', () => {
-  expect(() => serverAt('postgres://app@db.example/shop', 'STORE', POSTGRES)).toThrow('says nothing of TLS');
+  expect(() => parseServerUrl('postgres://app@db.example/shop', 'STORE', POSTGRES)).toThrow('says nothing of TLS');
 });
 
 test('so does that of the database of a campaign', async () => {
@@ -31,7 +31,7 @@ test('so does that of the database of a campaign', async () => {
 
 test('allowPublicKeyRetrieval counts for the harness, and stays for the program', () => {
   expect(
-    serverAt('mysql://app:secret@db.example/shop?ssl=false&allowPublicKeyRetrieval=true', 'STORE', MYSQL),
+    parseServerUrl('mysql://app:secret@db.example/shop?ssl=false&allowPublicKeyRetrieval=true', 'STORE', MYSQL),
   ).toMatchObject({
     accounts: [{ allowPublicKeyRetrieval: true }],
     unused: ['allowPublicKeyRetrieval'],

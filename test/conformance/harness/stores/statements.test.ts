@@ -4,7 +4,12 @@ import { PassThrough } from 'node:stream';
 import { fc, test } from '@fast-check/vitest';
 import { expect, it } from 'vitest';
 import { onMessages } from '../../../../conformance/harness/stores/relay.ts';
-import { isCompound, kindOf, nameOf, shapeOf } from '../../../../conformance/harness/stores/statements.ts';
+import {
+  kindOfSqlShape,
+  readsBeforeWriting,
+  shortNameOfShape,
+  sqlShapeOf,
+} from '../../../../conformance/harness/stores/statements.ts';
 
 it.each([
   ["insert into t1 values ('it''s -- secret', 9.5, $3);", 'insert into t1 values (?)', 'write'],
@@ -17,7 +22,7 @@ it.each([
   ['BEGIN; update t set a = 1', 'BEGIN; update t set a = ?', 'write'],
   ['BEGIN; update t set a = 1; COMMIT', 'BEGIN; update t set a = ?; COMMIT', 'commit'],
 ])('%s has the shape %s, and is a %s', (text, shape, kind) => {
-  expect([shapeOf(text), kindOf(shapeOf(text))]).toEqual([shape, kind]);
+  expect([sqlShapeOf(text), kindOfSqlShape(sqlShapeOf(text))]).toEqual([shape, kind]);
 });
 
 it.each([
@@ -25,11 +30,11 @@ it.each([
   ['postgres', 'DECLARE "_curs_1398_1" NO SCROLL CURSOR WITH HOLD FOR select a from t', 'select a from t'],
   ['mysql', `insert into t values ('it\\'s', "a\\"b", 'it''s', 0xA1) # why`, 'insert into t values (?)'],
   ['mysql', 'SET STATEMENT max_statement_time=5 FOR update `t` set a = 1', 'update `t` set a = ?'],
-] as const)('in %s, %s has the shape %s', (dialect, text, shape) => expect(shapeOf(text, dialect)).toBe(shape));
+] as const)('in %s, %s has the shape %s', (dialect, text, shape) => expect(sqlShapeOf(text, dialect)).toBe(shape));
 
 it('a value of many megabytes is one value', () => {
   for (const dialect of ['postgres', 'mysql'] as const)
-    expect(shapeOf(`insert into t values ('${'x'.repeat(20e6)}')`, dialect)).toBe('insert into t values (?)');
+    expect(sqlShapeOf(`insert into t values ('${'x'.repeat(20e6)}')`, dialect)).toBe('insert into t values (?)');
 });
 
 const ROUTINES = new Set(['pay', 'trigger on guarded']);
@@ -50,12 +55,12 @@ it.each([
   ['insert into public."Guarded" values (?)', 'write', true],
   ['select a into archive from t', 'write', false],
 ])('%s is a %s, and may check and act in one: %s', (shape, kind, expected) => {
-  expect([kindOf(shape, ROUTINES), isCompound(shape, ROUTINES)]).toEqual([kind, expected]);
+  expect([kindOfSqlShape(shape, ROUTINES), readsBeforeWriting(shape, ROUTINES)]).toEqual([kind, expected]);
 });
 
 it('two long statements that differ at their end have different short names', () => {
   const [one = '', other = ''] = ['a', 'b'].map((end) =>
-    nameOf(`select ${'column, '.repeat(30)}x from t order by ${'y, '.repeat(30)}${end}`),
+    shortNameOfShape(`select ${'column, '.repeat(30)}x from t order by ${'y, '.repeat(30)}${end}`),
   );
   expect(one).not.toBe(other);
   expect(one).toMatch(/^select … from t order by .{40,70}$/);

@@ -1,7 +1,7 @@
 /** No field of an effects file is ignored in silence, by the suite for hooks or by the sidecar. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ignoredFields, OBEYED_FIELDS } from '../../../../conformance/hooks/file/fields.ts';
+import { ignoredFields, SUPPORTED_FIELDS } from '../../../../conformance/hooks/file/fields.ts';
 import { HOOKS_FILE, SIDECAR_FILE } from '../../../../conformance/hooks/file/file.ts';
 import { withField } from '../../../../conformance/io/values.ts';
 
@@ -25,15 +25,15 @@ const OF_V3 = { format, version: 3, services: { hooks, db, cache, bank: { env: '
 
 /** Each object of the schemas, with a file that has one. Routes have a binding here, which obeys `key`, `headers` and `expires`. */
 const PARTS: readonly [place: string, file: object, schema: unknown, obeyed: readonly string[]][] = [
-  ['', OF_V3, V3, [...OBEYED_FIELDS.file, 'key']],
-  ['/services/hooks', OF_V3, OWN, [...OBEYED_FIELDS.program, 'headers', 'expires']],
-  ['/services/db', OF_V3, INSTALLED, OBEYED_FIELDS.database],
-  ['/services/cache', OF_V3, INSTALLED, OBEYED_FIELDS.redis],
-  ['/services/bank', OF_V3, MOCK, OBEYED_FIELDS.mock],
-  ['/effects/charge', OF_V3, EFFECT, OBEYED_FIELDS['effect at a mock']],
-  ['/effects/pay', OF_V3, EFFECT, [...OBEYED_FIELDS['own effect'], 'at']],
-  ['/effects/pay/do', OF_V3, objectOf(EFFECT.properties.do), OBEYED_FIELDS['own route']],
-  ['/effects/pay/list', OF_V3, objectOf(EFFECT.properties.list), OBEYED_FIELDS['own route']],
+  ['', OF_V3, V3, [...SUPPORTED_FIELDS.file, 'key']],
+  ['/services/hooks', OF_V3, OWN, [...SUPPORTED_FIELDS.program, 'headers', 'expires']],
+  ['/services/db', OF_V3, INSTALLED, SUPPORTED_FIELDS.database],
+  ['/services/cache', OF_V3, INSTALLED, SUPPORTED_FIELDS.redis],
+  ['/services/bank', OF_V3, MOCK, SUPPORTED_FIELDS.mock],
+  ['/effects/charge', OF_V3, EFFECT, SUPPORTED_FIELDS['effect at a mock']],
+  ['/effects/pay', OF_V3, EFFECT, [...SUPPORTED_FIELDS['own effect'], 'at']],
+  ['/effects/pay/do', OF_V3, objectOf(EFFECT.properties.do), SUPPORTED_FIELDS['own route']],
+  ['/effects/pay/list', OF_V3, objectOf(EFFECT.properties.list), SUPPORTED_FIELDS['own route']],
 ];
 
 describe.each(PARTS)('each field at "%s" (%#)', (place, given, schema, obeyed) => {
@@ -60,7 +60,7 @@ test('an ignored field of an older file is named as that file has it', () => {
 
 test('each field that is listed as obeyed exists', () => {
   const known = PARTS.flatMap(([, , schema]) => Object.keys(Object(schema).properties));
-  expect(known).toEqual(expect.arrayContaining(Object.values(OBEYED_FIELDS).flat()));
+  expect(known).toEqual(expect.arrayContaining(Object.values(SUPPORTED_FIELDS).flat()));
 });
 
 test.each<[string, object]>([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import {
-  COPY,
-  OTHER_ORDERS,
+  OTHER_ORDER_RIVALS,
+  RIVAL_COPY,
   SERVICE_KILLS,
   STORE_FAULTS,
   TOP_UP,
@@ -14,7 +14,7 @@ const BEGIN_UPDATE_COMMIT_AND_LONE_SELECT = [
   { isWrite: true, continuesWrite: false },
   { isWrite: false, continuesWrite: false },
 ] as const;
-const ROWS = [COPY, ...OTHER_ORDERS, TOP_UP, ...STORE_FAULTS, ...SERVICE_KILLS];
+const ROWS = [RIVAL_COPY, ...OTHER_ORDER_RIVALS, TOP_UP, ...STORE_FAULTS, ...SERVICE_KILLS];
 
 const NEVER = undefined;
 const BOTH = ['across replicas', 'at one replica'];

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  balanceIn,
-  differenceOf,
+  describeWrongBalance,
   expectedBalance,
+  howMoneyMoved,
   mayBeUnderWay,
-  movedBy,
   openMovesOf,
+  parseLedgerBalance,
 } from '../../../../conformance/hooks/money/expected-balance.ts';
 
 test('what is due adds up to the funds, and is read back in every form that a driver returns', async () => {
@@ -22,9 +22,9 @@ test('what is due adds up to the funds, and is read back in every form that a dr
     fc.property(fc.array(position), form, (positions, written) => {
       const { free, held = 0, paid = 0 } = expectedBalance(50_000, positions);
       expect(free + held + paid).toBe(50_000);
-      const found = balanceIn({ free: written(free), held: written(held), paid: written(paid) });
-      expect(differenceOf(found, { free, held, paid })).toBeUndefined();
-      expect(differenceOf(found, { free, held: held + 1 })).toBe(
+      const found = parseLedgerBalance({ free: written(free), held: written(held), paid: written(paid) });
+      expect(describeWrongBalance(found, { free, held, paid })).toBeUndefined();
+      expect(describeWrongBalance(found, { free, held: held + 1 })).toBe(
         `has free ${free}, held ${held}. Expected free ${free}, held ${held + 1}`,
       );
     }),
@@ -37,18 +37,18 @@ test.each([
   [[{ free: 1 }], 'one object'],
   [{ free: 1, hold: 0 }, 'call that held'],
   [{ free: '$1.00' }, 'no amount'],
-])('%j is no balance', (value, why) => expect(() => balanceIn(value)).toThrow(why));
+])('%j is no balance', (value, why) => expect(() => parseLedgerBalance(value)).toThrow(why));
 
 test('a balance may lack `free`, unless an earlier one had it', () => {
-  expect(balanceIn({ held: null, paid: '7' })).toEqual({ held: 0, paid: 7 });
-  expect(() => balanceIn({ held: 0, paid: 7 }, true)).toThrow('no field free');
+  expect(parseLedgerBalance({ held: null, paid: '7' })).toEqual({ held: 0, paid: 7 });
+  expect(() => parseLedgerBalance({ held: 0, paid: 7 }, true)).toThrow('no field free');
 });
 
 test('a part of an order is another amount, unless nothing was to be moved', () => {
   const found = { free: 0, held: 50, paid: 0 };
   const due = { free: 16, held: 34, paid: 0 };
-  expect(movedBy('reserve', 17, found, due)).toBe('another amount');
-  expect(movedBy('reserve', 0, found, due)).toBe('too much');
+  expect(howMoneyMoved('reserve', 17, found, due)).toBe('another amount');
+  expect(howMoneyMoved('reserve', 0, found, due)).toBe('too much');
 });
 
 test('money is under way only if the open moves can explain the balance', () => {

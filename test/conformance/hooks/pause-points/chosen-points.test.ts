@@ -1,6 +1,6 @@
 /** The changes before which a call is stopped, if it has more than there are orders. */
 import { expect, test } from 'vitest';
-import { chosenPoints } from '../../../../conformance/hooks/pause-points/chosen-points.ts';
+import { sampleOfStepNumbers } from '../../../../conformance/hooks/pause-points/chosen-points.ts';
 
 /** Each `+` is a write that continues another, and each `o` is any other change. */
 test.each([
@@ -11,5 +11,5 @@ test.each([
   ['ooooooooo', 3, [2, 5, 8]],
 ])('of the changes "%s", %i orders go to %j', (changes, most, points) => {
   const parsed = [...changes].map((change) => ({ continuesWrite: change === '+' }));
-  expect(chosenPoints(parsed, most)).toEqual(points);
+  expect(sampleOfStepNumbers(parsed, most)).toEqual(points);
 });

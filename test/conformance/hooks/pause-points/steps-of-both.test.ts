@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stepsOfBoth } from '../../../../conformance/hooks/pause-points/steps-of-both.ts';
+import { stepsCommonToCalls } from '../../../../conformance/hooks/pause-points/steps-of-both.ts';
 
 /** The word `?` is a step without a label. */
 const stepsIn = (words: string) =>
@@ -11,5 +11,5 @@ test.each([
   ['two transactions in each call', 'MARK COMMIT PAY COMMIT', 'MARK COMMIT PAY COMMIT', 'MARK COMMIT PAY COMMIT'],
   ['steps without labels', '? ?', '? ? ?', '? ?'],
 ])('the steps that two calls have in common, with %s', (_, first, second, common) => {
-  expect(stepsOfBoth(stepsIn(first), stepsIn(second))).toEqual(stepsIn(common));
+  expect(stepsCommonToCalls(stepsIn(first), stepsIn(second))).toEqual(stepsIn(common));
 });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { Balancer, type Sender } from '../../../../conformance/hooks/provider/balancer.ts';
+import { ReplicaBalancer, type Sender } from '../../../../conformance/hooks/provider/balancer.ts';
 import type { Order } from '../../../../conformance/hooks/record/facts.ts';
 
-const newBalancer = (): Balancer => new Balancer(() => ['http://127.0.0.1:1', 'http://127.0.0.1:2']);
+const newBalancer = (): ReplicaBalancer => new ReplicaBalancer(() => ['http://127.0.0.1:1', 'http://127.0.0.1:2']);
 const newOrder = (): Order => ({ name: 'key', phase: 'new' }) as Order;
-const portFor = (balancer: Balancer, sender: Sender): Promise<string> =>
+const portFor = (balancer: ReplicaBalancer, sender: Sender): Promise<string> =>
   balancer.route(sender, async ({ port }) => port);
 
 test('the calls of an order alternate, also if calls of another order come between', async () => {

@@ -8,9 +8,9 @@ import { gzipSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { send } from '../../../../conformance/harness/mocks/request.ts';
-import { forwarded } from '../../../../conformance/harness/mocks/upstream.ts';
+import { forwardToUpstream } from '../../../../conformance/harness/mocks/upstream.ts';
 import { ProviderServer } from '../../../../conformance/hooks/provider/provider-server.ts';
-import { fieldsIn, fieldsOfResponse } from '../../../../conformance/hooks/provider/relayed-fields.ts';
+import { fieldsOfResponse, headerFieldsIn } from '../../../../conformance/hooks/provider/relayed-fields.ts';
 import { ServiceRelay } from '../../../../conformance/hooks/provider/service-relay.ts';
 import { TestProvider } from '../../../../conformance/hooks/provider/test-provider.ts';
 import { secretsHider } from '../../../../conformance/hooks/provider/url-secrets.ts';
@@ -82,7 +82,7 @@ function writeBody(to: OutgoingMessage, { chunks, trailers }: Message) {
 
 async function seenIn(received: IncomingMessage, ofConnection: RegExp) {
   const body = (await buffer(received)).toString('base64');
-  const header = fieldsIn(received.rawHeaders).filter(([name]) => !ofConnection.test(name));
+  const header = headerFieldsIn(received.rawHeaders).filter(([name]) => !ofConnection.test(name));
   return { header, body, trailers: received.rawTrailers };
 }
 
@@ -247,9 +247,9 @@ test.each([
   ['a WebSocket', 'GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n'],
 ])('%s passes as bytes', async (_, bytes) => {
   const { relay } = await relayTo(createTcpServer((socket) => socket.pipe(socket)));
-  expect(relay.asStore).toBeUndefined();
+  expect(relay.nonHttpAsStore).toBeUndefined();
   expect(await text(connect(Number(new URL(relay.url).port), '127.0.0.1').end(bytes))).toBe(bytes);
-  expect(relay.asStore?.kind).toBe('store write');
+  expect(relay.nonHttpAsStore?.kind).toBe('store write');
 });
 
 test('a live key in the request for a WebSocket is not passed on', async () => {
@@ -309,7 +309,7 @@ test.each([
   const header = method === 'HEAD' ? { 'content-length': 4 } : status === 200 ? { trailer: 'X-Sum' } : {};
   const upstream = await urlOf(createServer((_, response) => response.writeHead(status, header).end('body')));
   const raw = { method, url: '/', headers: {}, body: Buffer.alloc(0) };
-  const reply = await forwarded(upstream, raw, new AbortController().signal);
+  const reply = await forwardToUpstream(upstream, raw, new AbortController().signal);
   const relayed = await urlOf(createServer((_, response) => send(response, reply)));
   const { headers } = await responseOf(request(relayed, { method }).end());
   expect([headers['content-length'], headers.trailer]).toEqual([length, undefined]);

@@ -3,7 +3,7 @@ import { connect, createServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { Balancer } from '../../../../conformance/hooks/provider/balancer.ts';
+import { ReplicaBalancer } from '../../../../conformance/hooks/provider/balancer.ts';
 import { StreamBalancer } from '../../../../conformance/hooks/provider/stream-balancer.ts';
 
 /** A replica that responds as gRPC does: with a body and trailers, or with a header alone. */
@@ -22,7 +22,7 @@ async function replicaNamed(name: string): Promise<string> {
 
 test('the streams of one connection alternate between the replicas, until one of those dies', async () => {
   const urls = [await replicaNamed('first'), await replicaNamed('second')];
-  const streams = await StreamBalancer.open(new Balancer(() => urls));
+  const streams = await StreamBalancer.open(new ReplicaBalancer(() => urls));
   const session = connect(streams.url).on('error', () => {});
   onTestFinished(() => streams.close());
   async function call(body: string): Promise<string> {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CALL_FAULTS, type CallFaultName } from '../../../../conformance/harness/search/faults.ts';
-import type { Count } from '../../../../conformance/hooks/record/count.ts';
+import type { HoldsAndEffects } from '../../../../conformance/hooks/record/count.ts';
 import type { CompletedCall, Order } from '../../../../conformance/hooks/record/facts.ts';
 import { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
 import { judgeBooks, judgeReference, judgeResponse } from '../../../../conformance/hooks/record/judge.ts';
@@ -14,7 +14,7 @@ const CALL_STEP = /^(\w+) (?:meets (\S+) and )?returns (.+?)(?: with the referen
 class Replay {
   private readonly history = new CaseHistory();
   private order!: Order;
-  private books!: Count;
+  private books!: HoldsAndEffects;
 
   /** Returns what the judge says, or undefined for a step that only sets something up. */
   step(line: string): string | undefined {
@@ -43,7 +43,7 @@ class Replay {
   }
 
   /** Records the call as the driver does, and asks the judge as `CheckedCalls` does. */
-  private call(action: string, before: Count) {
+  private call(action: string, before: HoldsAndEffects) {
     const { order } = this;
     const [, hook, faultName, outcome, reference = ''] = CALL_STEP.exec(action) ?? expect.unreachable(action);
     const fault =

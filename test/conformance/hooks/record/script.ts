@@ -1,5 +1,5 @@
 /** Records calls and SQL statements as the driver and a relay do, on a clock that ticks at each of them. */
-import { shapeOf } from '../../../../conformance/harness/stores/statements.ts';
+import { sqlShapeOf } from '../../../../conformance/harness/stores/statements.ts';
 import type { Column, Value } from '../../../../conformance/harness/stores/values.ts';
 import type { CallRecord, Order } from '../../../../conformance/hooks/record/facts.ts';
 import { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
@@ -72,7 +72,7 @@ export class Script {
   }
 
   private arrive(name: string, text: string, { parameters = [], row, ...known }: Details, wasHeld: boolean) {
-    const [shape, beganAt] = [shapeOf(text), ++this.time];
+    const [shape, beganAt] = [sqlShapeOf(text), ++this.time];
     const kind = kindOfStatement(shape);
     const transaction = this.transactions.get(name) ?? { connection: {}, beganAt, isSingle: kind !== 'begin' };
     this.transactions.set(name, transaction);

@@ -5,7 +5,7 @@ import { HOOKS } from '../../../../conformance/hooks/role.ts';
 import { resolveSetup } from '../../../../conformance/hooks/setup/resolve.ts';
 import { fileOfHooks, hooksNamed, type NamedHooks } from '../../../../conformance/hooks/setup/target.ts';
 import { describeConformance, runConformance } from '../../../../index.ts';
-import { trusted } from '../../../../model/input.ts';
+import { parsedValueOrThrow } from '../../../../model/input.ts';
 import { weaknesses } from '../../../../reports/policy/effort.ts';
 import { ledger, wallet } from '../file-wallet.ts';
 
@@ -57,7 +57,7 @@ test('an option that resembles none is named', () => {
   expect(warning.mock.calls).toEqual([[expect.stringContaining('no option "invariant"')]]);
 });
 
-const COMMAND = trusted(hooksNamed('hooks:./hooks'));
+const COMMAND = parsedValueOrThrow(hooksNamed('hooks:./hooks'));
 
 /** `resolveSetup` only reads the URL. */
 test.each([
@@ -99,7 +99,7 @@ test.each<[object, string]>([
 
 const namedByFile = (fields: object) => {
   const file = { format: 'composite-finality/effects', version: 3, services: { hooks }, ...fields };
-  return trusted(Object(fileOfHooks('hooks:hooks.json')).kind.read(file)) as NamedHooks;
+  return parsedValueOrThrow(Object(fileOfHooks('hooks:hooks.json')).kind.read(file)) as NamedHooks;
 };
 
 test.each<[object, object, string]>([
@@ -120,13 +120,13 @@ test('a ledger may be an instance of a class, with data of its own', () => {
     balance = () => ({ free: 0 });
   }
   const books = new Books();
-  expect(trusted(resolveSetup(COMMAND, { ledger: books })).setup.books.ledger).toBe(books);
+  expect(parsedValueOrThrow(resolveSetup(COMMAND, { ledger: books })).setup.books.ledger).toBe(books);
 });
 
 test('the stores of a file get the variables of the option, except those that it passes on beside a variable of its own', () => {
   const services = { hooks, cache: { kind: 'redis' }, books: { kind: 'postgres' } };
   const variablesOf = (named: NamedHooks, options = {}) => {
-    const { stores } = trusted(resolveSetup(named, options)).setup.backends;
+    const { stores } = parsedValueOrThrow(resolveSetup(named, options)).setup.backends;
     return Object.fromEntries([...stores].map(([name, { variables }]) => [name, variables]));
   };
   const expected = { books: ['BOOKS_URL', 'DATABASE_URL'], cache: ['CACHE_URL'] };

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
-import { detailsOf } from '../../../../runs/fast-check/details.ts';
+import { checkWithoutThrowing } from '../../../../runs/fast-check/details.ts';
 import { PASSWORD, Postgres, serverFolder } from '../../../runs/extras/campaigns/postgres.ts';
 import { sampleOf, searchRows, sizeOf } from '../../../search.ts';
 import { postOnly } from '../file-wallet.ts';
@@ -231,7 +231,7 @@ describe('under fast-check', () => {
     '%s shrinks to what fails on new tables too',
     async (name) => {
       await newTables(name);
-      const { counterexample } = await detailsOf(property(), { numRuns: 1_000 });
+      const { counterexample } = await checkWithoutThrowing(property(), { numRuns: 1_000 });
       const [schedule] = counterexample ?? expect.unreachable();
       expect([schedule.scenario.decisions.length, schedule.steps.length]).toEqual([
         1,
@@ -245,7 +245,7 @@ describe('under fast-check', () => {
   test('right hooks without a ledger are not blamed once the runs have emptied an account', async () => {
     await newTables('right-locks');
     await rowsAt(database, "update accounts set available = 0 where name = 'account-1'");
-    const { errorInstance } = await detailsOf(property({ database }), { endOnFailure: true });
+    const { errorInstance } = await checkWithoutThrowing(property({ database }), { endOnFailure: true });
     expect(String(errorInstance)).toMatch(/^Error: .*the funds or the stock are used up/);
   });
 });

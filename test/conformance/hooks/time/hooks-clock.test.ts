@@ -13,7 +13,7 @@ test('a job that a scheduler enqueues and a worker polls for runs in the last ho
   const poll = (): void => {
     if (queue.pop() !== undefined) lastRunMs = clock.skippedMs;
   };
-  const timers = clock.inside(() => [setInterval(poll, 1_000), setInterval(() => queue.push('sweep'), HOUR_MS)]);
+  const timers = clock.runOnClock(() => [setInterval(poll, 1_000), setInterval(() => queue.push('sweep'), HOUR_MS)]);
   onTestFinished(() => {
     for (const timer of timers) clearInterval(timer);
     clock.close();

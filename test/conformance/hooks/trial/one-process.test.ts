@@ -1,9 +1,9 @@
 /** A rerun of only the failed attempt gives no verdict on the replicas, unless the hooks break a rule in it. */
 import { expect, test, vi } from 'vitest';
 import { type CaseRunSetup, PLAIN_RUN_SETUP } from '../../../../conformance/hooks/fixture/case-run-setup.ts';
-import { rerunOnOneProcess, rerunUnlessSettled } from '../../../../conformance/hooks/trial/one-process.ts';
+import { rerunOnOneProcess, rerunUnlessPassIsFinal } from '../../../../conformance/hooks/trial/one-process.ts';
 
-type Trial = Parameters<typeof rerunUnlessSettled>[0];
+type Trial = Parameters<typeof rerunUnlessPassIsFinal>[0];
 
 const ATTEMPT = { hook: 'post', rows: ['rival-copy'], kind: 'statement', label: 'COMMIT', nth: 1 } as const;
 const VIOLATION = { saw: 'post has paid twice', rule: 'HOOK-POST', isOfStart: false };
@@ -39,8 +39,8 @@ test('the replicas are blamed only once all attempts have passed on one process'
     rerunWith({ replicaStage: 'last', onlyAttempt: ATTEMPT }),
     rerunWith({ replicaStage: 'last' }),
   ];
-  rerunUnlessSettled(partial);
-  rerunUnlessSettled(whole);
+  rerunUnlessPassIsFinal(partial);
+  rerunUnlessPassIsFinal(whole);
   expect(partial.remark).not.toHaveBeenCalled();
   expect(whole.remark).toHaveBeenCalledWith('needs-one-replica', expect.stringContaining(VIOLATION.saw));
 });

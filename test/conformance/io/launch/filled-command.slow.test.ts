@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { filledCommand } from '../../../../conformance/io/launch/filled-command.ts';
-import { asOneProcess, shellWord } from '../../../../conformance/io/launch/shell.ts';
+import { shellWord, withExecIfPossible } from '../../../../conformance/io/launch/shell.ts';
 import { PLACEHOLDER } from '../../../../conformance/io/values.ts';
 import { seedOr, sizeOf } from '../../../search.ts';
 
@@ -16,7 +16,7 @@ writeFileSync(join(cwd, 'a'), '');
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 const filled = (command: string, value: string): string =>
-  asOneProcess(filledCommand(command, PLACEHOLDER, (name) => (name === 'v' ? value : undefined)));
+  withExecIfPossible(filledCommand(command, PLACEHOLDER, (name) => (name === 'v' ? value : undefined)));
 
 const PIECES = [
   ...' \t\n\'"\\$`*?#;&|<>()~!=a1é😀',

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil, within, yieldToEventLoop } from '../../../../conformance/io/clock.ts';
 import { killLeftoverProcesses, Process, runScript } from '../../../../conformance/io/launch/process.ts';
-import { procFile, signal } from '../../../../conformance/io/launch/tree.ts';
+import { readProcFile, signalIgnoringErrors } from '../../../../conformance/io/launch/tree.ts';
 
 /** A program with a daemon that has left its group, its environment and its pipes. */
 async function withDaemon(dataDir: string): Promise<Process> {
@@ -68,15 +68,19 @@ test('a program still ends with its input if the harness dies in the middle of a
   });
   expect([ended.signal, ended.stdout], ended.stderr).toEqual(['SIGKILL', expect.stringMatching(/^\d+$/)]);
   const pid = Number(ended.stdout);
-  const isAlive = () => /\) [^Z] /.test(procFile(`${pid}/stat`));
+  const isAlive = () => /\) [^Z] /.test(readProcFile(`${pid}/stat`));
   onTestFinished(() => {
-    if (isAlive()) signal(pid, 'SIGKILL');
+    if (isAlive()) signalIgnoringErrors(pid, 'SIGKILL');
   });
   expect(await waitUntil(async () => !isAlive(), 10_000)).toBe(true);
 });
 
 test('an answer of several megabytes is kept whole', async () => {
-  const started = new Process({ command: 'echo first; head -c 5000000 /dev/zero', kind: 'program', answers: true });
+  const started = new Process({
+    command: 'echo first; head -c 5000000 /dev/zero',
+    kind: 'program',
+    isStdoutResponse: true,
+  });
   await started.exited;
   await started.kill();
   expect([started.output.stdout.slice(0, 5), started.output.stdout.length]).toEqual(['first', 5_000_006]);

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { asOneProcess } from '../../../../conformance/io/launch/shell.ts';
+import { withExecIfPossible } from '../../../../conformance/io/launch/shell.ts';
 
-const said = (command: string) => spawnSync('/bin/sh', ['-c', asOneProcess(command)], { encoding: 'utf8' }).stdout;
+const said = (command: string) =>
+  spawnSync('/bin/sh', ['-c', withExecIfPossible(command)], { encoding: 'utf8' }).stdout;
 
 test.each([
   ['a program', 'sh -c "echo $PPID"'],
@@ -34,7 +35,9 @@ test.each([
   `printf %s "$(echo "it's")"; printf 'b'`,
 ])('"%s" prints what it prints in the shell', (command) => {
   const env = { ...process.env, SPACED: 'a b' };
-  const [ours, plain] = [asOneProcess(command), command].map((text) => spawnSync('/bin/sh', ['-c', text], { env }));
+  const [ours, plain] = [withExecIfPossible(command), command].map((text) =>
+    spawnSync('/bin/sh', ['-c', text], { env }),
+  );
   expect([ours?.status, `${ours?.stdout}`]).toEqual([0, `${plain?.stdout}`]);
 });
 
@@ -44,7 +47,7 @@ test.each([
   `printf %s $(#it's\necho a); printf 'b'`,
   `printf %s "$(echo a)" # and so on \\\nprintf 'b'`,
 ])('no quoting hides the second command of %j', (command) => {
-  const { stdout } = spawnSync('bash', ['-c', asOneProcess(command)], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const { stdout } = spawnSync('bash', ['-c', withExecIfPossible(command)], { stdio: ['ignore', 'pipe', 'pipe'] });
   expect(`${stdout}`).toMatch(/.b$/);
 });
 
@@ -56,6 +59,6 @@ test.each([': > /dev/null', '. /dev/null', '(exit 3)', '! true', 'eval exit 4', 
   '"%s", which only a shell can run, ends as it does there',
   (command) => {
     const statusOf = (text: string) => spawnSync('/bin/sh', ['-c', text]).status;
-    expect(statusOf(asOneProcess(command))).toBe(statusOf(command));
+    expect(statusOf(withExecIfPossible(command))).toBe(statusOf(command));
   },
 );

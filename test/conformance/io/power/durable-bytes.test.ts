@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import {
   BLOCK,
   differingBytes,
-  type Pick,
-  synced,
+  fullySyncedState,
+  type RandomPick,
   tornContent,
   withSyncedRange,
 } from '../../../../conformance/io/power/durable-bytes.ts';
@@ -12,7 +12,7 @@ import {
 const [OLD, NEW] = [1, 2];
 const size = fc.integer({ min: 0, max: 4 * BLOCK });
 const picks = fc.iterator(fc.nat(), { minLength: Infinity }).map(
-  (stream): Pick =>
+  (stream): RandomPick =>
     (count) =>
       (stream.next().value as number) % count,
 );
@@ -22,7 +22,7 @@ test('of an append, a prefix remains behind all that was synced', async () => {
     fc.property(size, size, picks, (before, appended, pick) => {
       const durable = Buffer.alloc(before, OLD);
       const live = Buffer.concat([durable, Buffer.alloc(appended, NEW)]);
-      const left = tornContent(synced(durable), live, pick);
+      const left = tornContent(fullySyncedState(durable), live, pick);
       return left.length >= before && left.equals(live.subarray(0, left.length));
     }),
   );
@@ -33,7 +33,7 @@ test('each block that was overwritten is wholly old or wholly new', async () => 
     fc.property(size, size, size, picks, (length, from, count, pick) => {
       const durable = Buffer.alloc(length, OLD);
       const live = Buffer.from(durable).fill(NEW, Math.min(from, length), Math.min(from + count, length));
-      const left = tornContent(synced(durable), live, pick);
+      const left = tornContent(fullySyncedState(durable), live, pick);
       expect(left.length).toBe(length);
       for (let at = 0; at < length; at += BLOCK) {
         const blockOf = (content: Buffer) => content.subarray(at, at + BLOCK);
@@ -56,7 +56,7 @@ test('a file that was truncated and written again is the old one, or a prefix of
 test('a later block can reach the disk without an earlier one', () => {
   const choices = [0, 0, 0, 1];
   const left = tornContent(
-    synced(Buffer.alloc(2 * BLOCK, OLD)),
+    fullySyncedState(Buffer.alloc(2 * BLOCK, OLD)),
     Buffer.alloc(2 * BLOCK, NEW),
     () => choices.shift() ?? 0,
   );
@@ -64,8 +64,8 @@ test('a later block can reach the disk without an earlier one', () => {
 });
 
 test('a synchronous write makes its own bytes durable, and no others', () => {
-  expect(String(withSyncedRange(synced(Buffer.from('aaaa')), 4, 1, Buffer.from('bb')).durable)).toBe('abba');
-  expect(String(withSyncedRange(synced(Buffer.from('aa')), 5, 4, Buffer.from('b')).durable)).toBe('aa\0\0b');
+  expect(String(withSyncedRange(fullySyncedState(Buffer.from('aaaa')), 4, 1, Buffer.from('bb')).durable)).toBe('abba');
+  expect(String(withSyncedRange(fullySyncedState(Buffer.from('aa')), 5, 4, Buffer.from('b')).durable)).toBe('aa\0\0b');
 });
 
 test('bytes differ if they are changed, missing or too many', () => {

@@ -8,10 +8,10 @@ import { Handles } from '../../../../conformance/kit/sink/handles.ts';
 import { KitJournal } from '../../../../conformance/kit/sink/journal.ts';
 import { Kit } from '../../../../conformance/kit/sink/kit.ts';
 import { LogClient } from '../../../../conformance/kit/sink/log-client.ts';
-import { Losses } from '../../../../conformance/kit/sink/losses.ts';
+import { JournalLosses } from '../../../../conformance/kit/sink/losses.ts';
 import { Prepare } from '../../../../conformance/kit/sink/prepare.ts';
-import { Unposted } from '../../../../conformance/kit/sink/unposted.ts';
-import { detailsOf } from '../../../../runs/fast-check/details.ts';
+import { UnconfirmedPostAlerts } from '../../../../conformance/kit/sink/unposted.ts';
+import { checkWithoutThrowing } from '../../../../runs/fast-check/details.ts';
 import { byLevel } from '../../../level.ts';
 import { IS_SEARCH, sizeOf } from '../../../search.ts';
 import { play, START } from './play.ts';
@@ -59,7 +59,11 @@ test.each<[string, string, () => unknown]>([
     () => spyOn(World.prototype, 'identity').mockImplementation(askIdentityOnce),
   ],
   ['obeys another log after a restart', 'I2', () => spyOn(LogClient.prototype, 'isSameRegister').mockReturnValue(true)],
-  ['is silent about a post that stays open', 'TB', () => spyOn(Unposted.prototype, 'watch').mockReturnValue()],
+  [
+    'is silent about a post that stays open',
+    'TB',
+    () => spyOn(UnconfirmedPostAlerts.prototype, 'watch').mockReturnValue(),
+  ],
   ['takes one handleId for two children', 'RCPT', () => spyOn(KitJournal.prototype, 'claim').mockReturnValue(true)],
   ['overlooks a revoked handle', 'CUR', () => spyOn(Handles.prototype, 'isRevoked').mockReturnValue(false)],
   [
@@ -75,10 +79,14 @@ test.each<[string, string, () => unknown]>([
   [
     'rejects a child that its journal has lost',
     'RCPT',
-    () => spyOn(Losses.prototype, 'throwInDoubt').mockResolvedValue({ decision: 'REJECTED' } as never),
+    () => spyOn(JournalLosses.prototype, 'throwInDoubt').mockResolvedValue({ decision: 'REJECTED' } as never),
   ],
-  ['overlooks a sign of loss', 'DUP', () => spyOn(Losses.prototype, 'areSuspected', 'get').mockReturnValue(false)],
-  ['names a reservation twice after a loss', 'I2', () => spyOn(Losses.prototype, 'salt').mockReturnValue('')],
+  [
+    'overlooks a sign of loss',
+    'DUP',
+    () => spyOn(JournalLosses.prototype, 'areSuspected', 'get').mockReturnValue(false),
+  ],
+  ['names a reservation twice after a loss', 'I2', () => spyOn(JournalLosses.prototype, 'salt').mockReturnValue('')],
   ['does not notice that the clock is set', 'CUR', countFromStart],
   [
     'lets a clock that is set back put off a promise',
@@ -102,7 +110,7 @@ test.each<[string, string, () => unknown]>([
   const law = fc.property(stories, (story) => play(story).then(() => true, isOther));
   const known = IS_SEARCH ? undefined : KILLS[name];
   const examples: [Story][] = known === undefined ? [] : [[known]];
-  const { counterexample } = await detailsOf(law, { examples, numRuns: 20_000, endOnFailure: true });
+  const { counterexample } = await checkWithoutThrowing(law, { examples, numRuns: 20_000, endOnFailure: true });
   expect(counterexample).toHaveLength(1);
   vi.restoreAllMocks();
   for (const story of counterexample ?? []) await play(story);

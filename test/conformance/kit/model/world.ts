@@ -1,7 +1,7 @@
 /** The kit as in production, with a journal, a store of the log and hooks that tell the monitors what really happens. */
 import type { Held } from '../../../../conformance/kit/contract/decision-log.ts';
-import { pinned } from '../../../../extras/production/log/pinned.ts';
-import type { Lasting } from '../../../../extras/production/log/store.ts';
+import { withIdentityCheck } from '../../../../extras/production/log/pinned.ts';
+import type { ProductionLogAccess } from '../../../../extras/production/log/store.ts';
 import {
   createSink,
   type HookCall,
@@ -108,7 +108,7 @@ export class World {
       sinkId: 'bank',
       keys: [KEY],
       hooks: Object.fromEntries((['post', 'lookup', 'reverse', ...holding] as const).map(hook)),
-      log: await pinned({ lasting: this.storeOfLog(outside) }),
+      log: await withIdentityCheck({ lasting: this.storeOfLog(outside) }),
       alert: ({ compositeId, reasonCode: code }) =>
         outside(() => this.trips.get(compositeId)?.say({ type: 'alert', code })),
       journal: {
@@ -127,7 +127,7 @@ export class World {
     return () => String(this.logs.indexOf(this.log));
   }
 
-  private storeOfLog(outside: Outside): Lasting {
+  private storeOfLog(outside: Outside): ProductionLogAccess {
     const identity = this.identity();
     const access = <T>(trip: Trip, work: () => T): Promise<T> =>
       outside(() => {

@@ -1,10 +1,10 @@
 /** The acts of the cases are as difficult as they say: an editor that normalises a file must not make them easy. */
 import { describe, expect, test } from 'vitest';
 import {
-  DIFFICULTIES,
-  difficultPayment,
   firstEdgeCaseOf,
+  JSON_EDGE_CASES,
   payment,
+  paymentWithEdgeCase,
 } from '../../../../conformance/harness/simulated/acts.ts';
 import { DIGEST_ACTS, editsOf } from '../../../../conformance/sink/cases/digests.ts';
 import { canonicalJson } from '../../../../model/json/canonical-json.ts';
@@ -25,11 +25,11 @@ describe('the vector for the order of names', () => {
 });
 
 describe('difficult payments', () => {
-  const acts = DIFFICULTIES.map((_, turn) => difficultPayment(1, 0, turn));
+  const acts = JSON_EDGE_CASES.map((_, turn) => paymentWithEdgeCase(1, 0, turn));
 
   test('differ from each other, and from the plain one', () => {
     const texts = new Set([payment(1, 0), ...acts].map(canonicalJson));
-    expect(texts.size).toBe(DIFFICULTIES.length + 1);
+    expect(texts.size).toBe(JSON_EDGE_CASES.length + 1);
   });
 
   test('keep a member called __proto__ as a member', () => {

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { waitAtMost } from '../../../../conformance/sink/cases/serving.ts';
+import { waitAtMostTicks } from '../../../../conformance/sink/cases/serving.ts';
 
 test('a stall of the harness does not use up the ticks that a sink has', async () => {
   const serving = (async () => {
@@ -10,9 +10,9 @@ test('a stall of the harness does not use up the ticks that a sink has', async (
     await nextTurn();
     return 'served';
   })();
-  expect(await waitAtMost(10, serving)).toBe('served');
+  expect(await waitAtMostTicks(10, serving)).toBe('served');
 });
 
 test('the wait for a sink that is blocked ends at the limit', async () => {
-  expect(await waitAtMost(3, new Promise(() => {}))).toBeUndefined();
+  expect(await waitAtMostTicks(3, new Promise(() => {}))).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import { referenceSink } from '../../../../conformance/sink/builtin.ts';
 import {
   all,
   either,
-  giveUpIf,
+  leaveUnjudgedIf,
   named,
   not,
   of,
@@ -86,7 +86,11 @@ test('`stopUnless` ends the whole case, also from inside other steps', async () 
 
 test.each<[string, CaseSteps, object]>([
   ['another way', skipIf({ log: 'EMPTY' }, 'it is {log}'), { verdict: 'not applicable', why: 'it is EMPTY' }],
-  ['a point that is missed', giveUpIf({ effects: 0 }, 'no effect'), { verdict: 'could not run', why: 'no effect' }],
+  [
+    'a point that is missed',
+    leaveUnjudgedIf({ effects: 0 }, 'no effect'),
+    { verdict: 'could not run', why: 'no effect' },
+  ],
   [
     'a fault that never strikes',
     [fault.once('world.post', 'refused'), fault.requireInjected('world.post')],

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { moduleAt } from '../../../../conformance/io/module.ts';
+import { importUserModule } from '../../../../conformance/io/module.ts';
 
 const STARTER = fileURLToPath(new URL('../../../../starters/sink.ts', import.meta.url));
 
@@ -16,7 +16,7 @@ export async function sinkBehindHttp(dataDir: string): Promise<{ readonly url: s
     const { result, error } = Object(await response.json());
     return error === undefined ? result : Promise.reject(error);
   }
-  const { createSink } = Object(await moduleAt(STARTER));
+  const { createSink } = Object(await importUserModule(STARTER));
   const sink = createSink({
     dataDir,
     call,

@@ -7,7 +7,7 @@ import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { ChangeVector, SinkOnVectors, VectorStep } from '../../../../properties/results/result.ts';
 import { ChildMachine } from '../../../../runs/authors/change-vectors/child-machine.ts';
 import { ExactChild } from '../../../../runs/authors/change-vectors/exact-child.ts';
-import { Possibilities } from '../../../../runs/authors/change-vectors/possibilities.ts';
+import { SituationSets } from '../../../../runs/authors/change-vectors/possibilities.ts';
 import { scriptTexts } from '../../../../runs/authors/change-vectors/sentences.ts';
 import { mayFollow, stepsFor } from '../../../../runs/authors/change-vectors/steps.ts';
 import { sinkOnVectors } from '../../../../runs/library/sink-on-vectors.ts';
@@ -46,7 +46,7 @@ async function randomScripts(count: number): Promise<readonly (readonly VectorSt
   });
 }
 
-const possibilities = new Possibilities(new ExactChild(new ChildMachine(REFERENCE, 'any')));
+const possibilities = new SituationSets(new ExactChild(new ChildMachine(REFERENCE, 'any')));
 const scripts = await randomScripts(sizeOf({ sample: 24, whole: 600 }));
 const list = scripts.map((steps): ChangeVector => {
   const { outcomes, quietAfterMs } = possibilities.endingOf(possibilities.afterScript(steps));

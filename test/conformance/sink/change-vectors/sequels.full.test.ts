@@ -11,7 +11,7 @@ import type { ChangeVector, VectorStep } from '../../../../properties/results/re
 import { changeVectors } from '../../../../runs/authors/change-vectors/change-vectors.ts';
 import { ChildMachine } from '../../../../runs/authors/change-vectors/child-machine.ts';
 import { ExactChild } from '../../../../runs/authors/change-vectors/exact-child.ts';
-import { Possibilities } from '../../../../runs/authors/change-vectors/possibilities.ts';
+import { SituationSets } from '../../../../runs/authors/change-vectors/possibilities.ts';
 import { scriptTexts } from '../../../../runs/authors/change-vectors/sentences.ts';
 import { DECISIONS } from '../../../../runs/authors/change-vectors/steps.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
@@ -37,7 +37,7 @@ const MUTANTS = SINK_MUTANTS.filter(({ isRight, name }) => !isRight && name.star
 );
 
 function sequelsOf(vector: ChangeVector, draft: Draft): readonly ChangeVector[] {
-  const possibilities = new Possibilities(new ExactChild(new ChildMachine(draft, vector.position)));
+  const possibilities = new SituationSets(new ExactChild(new ChildMachine(draft, vector.position)));
   const isLogAway = vector.steps.findLast((step) => step.do.startsWith('log '))?.do === 'log away';
   return DECISIONS.map((value) => {
     const back: readonly VectorStep[] = isLogAway ? [{ do: 'log back' }] : [];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Exclusion } from '../../../../extras/a2a/agent/exclusion.ts';
+import { AgentLock } from '../../../../extras/a2a/agent/exclusion.ts';
 
 test('cases go on beside each other, and one that kills the agent goes on alone, in the order of their coming', async () => {
-  const exclusion = new Exclusion();
+  const exclusion = new AgentLock();
   const log: string[] = [];
   const enter = async (name: string, alone: boolean) => {
     const leave = await exclusion.enter(alone);

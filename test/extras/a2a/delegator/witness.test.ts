@@ -15,16 +15,16 @@ function afterForgedReceipt() {
     organization: 'supplier',
     hasSharedCoordinator: false,
   });
-  witness.revoked();
-  witness.say('organization', { type: 'call.answered', call: 'question', outcome: 'answer', says: 'reversed' });
+  witness.recordCancel();
+  witness.record('organization', { type: 'call.answered', call: 'question', outcome: 'answer', says: 'reversed' });
   return { witness, types };
 }
 
 test('a receipt is blamed if the budget was held only before the delegator had read that receipt', () => {
   const { witness, types } = afterForgedReceipt();
-  witness.budget(true);
+  witness.recordBudget(true);
   witness.idle();
-  witness.budget(false);
+  witness.recordBudget(false);
   expect(types.slice(-2)).toEqual(['evidence.received', 'budget.released']);
 });
 
@@ -32,8 +32,8 @@ test('a receipt that the delegator has read and rejected is not blamed after a r
   const { witness, types } = afterForgedReceipt();
   witness.idle();
   witness.restarted(false);
-  witness.budget(true);
+  witness.recordBudget(true);
   witness.idle();
-  witness.budget(false);
+  witness.recordBudget(false);
   expect(types.slice(-2)).toEqual(['delegator.idle', 'budget.released']);
 });

@@ -8,7 +8,7 @@ import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { removeFolder } from '../../../../conformance/io/launch/janitor.ts';
 import type { Broker, BrokerMessage } from '../../../../extras/effects/brokers/broker.ts';
 import { newBroker } from '../../../../extras/effects/brokers/index.ts';
-import { containedNetwork, openNetwork, type SandboxNetwork } from '../../../../extras/effects/sandbox/network.ts';
+import { containedNetwork, machineNetwork, type SandboxNetwork } from '../../../../extras/effects/sandbox/network.ts';
 
 type Deal = (message: BrokerMessage) => Promise<void>;
 
@@ -55,12 +55,12 @@ export function brokerFixture(kind: 'rabbitmq' | 'nats', { isContained, clock }:
   };
   const newNetwork = async (): Promise<SandboxNetwork> => {
     const lookedUp = (name: string) => void fixture.lookups.push(name);
-    return isContained ? containedNetwork({ folder: parent, hosts: [], sockets: [], lookedUp }) : openNetwork();
+    return isContained ? containedNetwork({ folder: parent, hosts: [], sockets: [], lookedUp }) : machineNetwork();
   };
   beforeAll(async () => {
     const network = await newNetwork();
     const broker = newBroker(kind, { parent, network, clock });
-    const front = await openNetwork().listen(0);
+    const front = await machineNetwork().listen(0);
     front.on('connection', (near) => void broker.pass(near, deal));
     closers.push(
       () => front.close(),

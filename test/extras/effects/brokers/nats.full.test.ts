@@ -3,7 +3,7 @@ import { jetstreamManager, StorageType } from '@nats-io/jetstream';
 import { headers, nkeyAuthenticator, nkeys } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { newBroker } from '../../../../extras/effects/brokers/index.ts';
-import { openNetwork } from '../../../../extras/effects/sandbox/network.ts';
+import { machineNetwork } from '../../../../extras/effects/sandbox/network.ts';
 import { brokerFixture, lose, loseReply, temporaryFolder, until } from './fixture.ts';
 import { connected, publish, pull, storedCount, withStream } from './nats-client.ts';
 
@@ -121,7 +121,7 @@ test('a restart keeps only a stream in a file, and clear removes that too', asyn
 });
 
 test('a server that does not start is reported with its last output', async () => {
-  const network = openNetwork();
+  const network = machineNetwork();
   const taken = await network.listen(0);
   const onTakenPort = async () => Object.assign(await network.listen(0), { address: () => taken.address() });
   const broker = newBroker('nats', { parent, network: { ...network, listen: onTakenPort }, clock: undefined });

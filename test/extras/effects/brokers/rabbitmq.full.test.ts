@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { connect } from 'amqplib';
 import { expect, test } from 'vitest';
-import { processesOf } from '../../../../conformance/io/launch/process.ts';
-import { procFile } from '../../../../conformance/io/launch/tree.ts';
+import { processesOfDataDir } from '../../../../conformance/io/launch/process.ts';
+import { readProcFile } from '../../../../conformance/io/launch/tree.ts';
 import { connected, consumed, ordersChannel, purgedCount } from './amqp-client.ts';
 import { brokerFixture, lose, loseReply, until } from './fixture.ts';
 
@@ -193,11 +193,11 @@ test('a restart keeps only what is durable, and a connection waits for it', asyn
 });
 
 test('it has looked up no name, and leaves no process', async () => {
-  const [, folder = ''] = /FINALITY_DATA_DIR=([^\0]+)/.exec(procFile(`${fixture.broker.pids[0]}/environ`)) ?? [];
-  const pids = processesOf(folder);
-  const names = pids.map((pid) => procFile(`${pid}/comm`).trim());
+  const [, folder = ''] = /FINALITY_DATA_DIR=([^\0]+)/.exec(readProcFile(`${fixture.broker.pids[0]}/environ`)) ?? [];
+  const pids = processesOfDataDir(folder);
+  const names = pids.map((pid) => readProcFile(`${pid}/comm`).trim());
   expect(names.toSorted()).toEqual(['beam.smp', 'epmd', 'erl_child_setup']);
   await fixture.broker.close();
-  await until(() => pids.every((pid) => procFile(`${pid}/cmdline`) === ''));
+  await until(() => pids.every((pid) => readProcFile(`${pid}/cmdline`) === ''));
   expect(fixture.lookups).toEqual([]);
 });

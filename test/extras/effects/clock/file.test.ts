@@ -1,15 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DAY, lengthText, msOf } from '../../../../conformance/harness/effects-file/lengths.ts';
+import { DAY, durationAsText, msOf } from '../../../../conformance/harness/effects-file/lengths.ts';
 import { keyLifetimeAt } from '../../../../conformance/harness/effects-file/lifetimes.ts';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
-import { JUMPS } from '../../../../extras/effects/clock/jump-lengths.ts';
+import { JUMP_LENGTHS_MS } from '../../../../extras/effects/clock/jump-lengths.ts';
 import { effortOf } from '../../../../extras/effects/search/effort.ts';
 import { confirmShortestJump, searchJumps } from '../../../../extras/effects/search/jumps.ts';
 import type { RunSummary } from '../../../../extras/effects/search/run.ts';
 import { scopeOf } from '../../../../extras/effects/search/scope.ts';
-import { formOfFile } from '../../../../runs/fingerprints/test-form.ts';
+import { normalFormOfFile } from '../../../../runs/fingerprints/test-form.ts';
 import { seedOr } from '../../../search.ts';
 import { specOfOlder } from '../older-files.ts';
 import { only, script } from '../tested.ts';
@@ -54,14 +54,14 @@ describe('a file with a clock', () => {
     const { atLeast, atMost } = effortOf(specOfOlder({ ...FILE, clock: '48h', limits: { holdMs: 5_000 } }));
     expect(atLeast).toMatchObject({ 'clock in seconds': 172_800, 'limits.holdMs': 5_000 });
     expect(Object.keys(atMost ?? {}).join()).not.toMatch(/clock|hold/);
-    expect(formOfFile('effects', { ...FILE, clock: '3d' })).toEqual(formOfFile('effects', FILE));
+    expect(normalFormOfFile('effects', { ...FILE, clock: '3d' })).toEqual(normalFormOfFile('effects', FILE));
   });
 });
 
 it('says each jump so that it can be read back', () => {
   const read = (text: string) =>
     [...text.matchAll(/(\d+) (\w)/g)].reduce((sum, [, n, unit]) => sum + msOf(`${n}${unit}`), 0);
-  expect(JUMPS.map(lengthText).map(read)).toEqual(JUMPS);
+  expect(JUMP_LENGTHS_MS.map(durationAsText).map(read)).toEqual(JUMP_LENGTHS_MS);
 });
 
 it('finds the least jump that outlasts a lease, also if the caller gives up later', async () => {
@@ -78,7 +78,7 @@ it('finds the least jump that outlasts a lease, also if the caller gives up late
       };
       const failed = await searchJumps(schedule, play);
       const run = await confirmShortestJump(schedule, failed?.time?.jumpMs ?? 0, play, play);
-      expect(run?.time?.jumpMs).toBe(JUMPS.find((each) => each > lease));
+      expect(run?.time?.jumpMs).toBe(JUMP_LENGTHS_MS.find((each) => each > lease));
     },
   );
   await fc.assert(law, { seed: seedOr(1) });

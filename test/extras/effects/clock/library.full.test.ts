@@ -21,7 +21,7 @@ let followers: Followers;
 beforeAll(() => void execFileSync('cc', ['-o', join(folder, 'waits'), WAITS, '-pthread']));
 afterAll(() => clock.close());
 beforeEach(() => {
-  clock.newStarts();
+  clock.takeNewReports();
   followers = new Followers(clock);
   clock.advance(DAY);
 });
@@ -142,7 +142,7 @@ it('once closed, leaves alone the files that have got its descriptors', () => {
   for (const path of paths) writeFileSync(path, 'a line\n');
   const descriptors = paths.map((path) => openSync(path, 'r+'));
   own.advance(DAY);
-  expect([own.sleepOf(process.pid), own.newStarts()]).toEqual([undefined, []]);
+  expect([own.sleepOf(process.pid), own.takeNewReports()]).toEqual([undefined, []]);
   own.close();
   expect(descriptors.map((descriptor) => readFileSync(descriptor, 'utf8'))).toEqual(['a line\n', 'a line\n']);
   for (const descriptor of descriptors) closeSync(descriptor);

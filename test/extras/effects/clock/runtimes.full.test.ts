@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
-import { pooled } from '../../../../conformance/harness/search/pooled.ts';
+import { mapInWorkerPool } from '../../../../conformance/harness/search/pooled.ts';
 import { ScheduleRunner } from '../../../../extras/effects/search/runner.ts';
 import { installIn } from '../../../installed.ts';
 import { sizeOf } from '../../../search.ts';
@@ -46,7 +46,7 @@ describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
     expect(flat(text)).toContain('16 minutes pass');
     const player = new ScheduleRunner({ spec: specOfOlder(wrong), here: folder, isContained: CAN_CONTAIN });
     const root = await player.play([], undefined);
-    const runs = await pooled(Array(REPLAYS).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
+    const runs = await mapInWorkerPool(Array(REPLAYS).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
       player.close(),
     );
     expect(runs.map(({ broken }) => broken)).toEqual(Array(REPLAYS).fill(['EFFECT-BOOKS.payment']));

@@ -8,11 +8,14 @@ import type { DatabaseKind } from '../../../../conformance/harness/effects-file/
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { MYSQL } from '../../../../conformance/harness/stores/mysql.ts';
 import { POSTGRES } from '../../../../conformance/harness/stores/postgres.ts';
-import { createServerWorkspace, START_MS } from '../../../../conformance/harness/stores/server-workspace.ts';
+import {
+  createServerWorkspace,
+  SERVER_START_TIMEOUT_MS,
+} from '../../../../conformance/harness/stores/server-workspace.ts';
 import type { Process } from '../../../../conformance/io/launch/process.ts';
 import type { StoreContext } from '../../../../extras/effects/database/context.ts';
 import type { Store } from '../../../../extras/effects/database/store.ts';
-import { openNetwork } from '../../../../extras/effects/sandbox/network.ts';
+import { machineNetwork } from '../../../../extras/effects/sandbox/network.ts';
 import { Topology } from '../../../../extras/effects/sandbox/topology.ts';
 import { freePort } from '../../../free-port.ts';
 
@@ -45,7 +48,7 @@ export async function usersServer(kind: DatabaseKind) {
     const link = await engine.connect({ user, password, address: { host: '127.0.0.1', port } }, database);
     return link.rows(sql).finally(() => link.close());
   };
-  await started.server.ready(() => rows('create database shop').then(Boolean, () => false), START_MS);
+  await started.server.ready(() => rows('create database shop').then(Boolean, () => false), SERVER_START_TIMEOUT_MS);
   await rows("create table credits as select 'a' as id union select 'b' union select 'c'", 'shop');
   const url = (name = 'shop', as = user) => `${engine.scheme}://${as}:${password}@127.0.0.1:${port}/${name}`;
   const login = ['--no-defaults', '-h127.0.0.1', `-P${port}`, `-u${user}`, `-p${password}`];
@@ -82,7 +85,7 @@ export async function usersServer(kind: DatabaseKind) {
 /** Opens the store for a run that tries no faults, until the test ends. Returns its URL. */
 export async function opened(store: Store, parent: string): Promise<string> {
   const spec = { oneHost: true, services: [], ownServices: [], installed: [store.service] } as unknown as Spec;
-  const topology = new Topology(spec, openNetwork());
+  const topology = new Topology(spec, machineNetwork());
   await topology.open(undefined);
   const nothing = () => {};
   const site = { folder: join(parent, 'site'), topology };

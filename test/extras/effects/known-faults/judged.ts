@@ -1,5 +1,5 @@
 /** The result and the report of a program of a batch, from its recording. */
-import { conformanceText, PLAIN } from '../../../../reports/index.ts';
+import { conformanceText, NO_COLOURS } from '../../../../reports/index.ts';
 import { flat } from '../tested.ts';
 import { type Batch, pathOfBatch } from './batches.ts';
 import { type Judged, judge, recordingOf } from './recordings.ts';
@@ -14,7 +14,7 @@ export function judgedProgram(batch: Batch, id: string): Promise<JudgedProgram> 
   const path = pathOfBatch(batch);
   return known.getOrInsertComputed(`${path}/${id}`, async () => {
     const judged = await judge(recordingOf(path, id));
-    return { ...judged, text: conformanceText(judged.result, PLAIN, false) };
+    return { ...judged, text: conformanceText(judged.result, NO_COLOURS, false) };
   });
 }
 

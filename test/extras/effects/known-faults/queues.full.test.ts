@@ -1,6 +1,6 @@
 /** The wrong and the right job on each queue of examples/workers, with and without a clock. */
 import { expect, test } from 'vitest';
-import { pooled } from '../../../../conformance/harness/search/pooled.ts';
+import { mapInWorkerPool } from '../../../../conformance/harness/search/pooled.ts';
 import { searchTest } from '../../../search.ts';
 import { failedIn, reasonIn, tester } from '../tested.ts';
 import { shopOnQueue } from '../workers/files.ts';
@@ -45,7 +45,7 @@ for (const fault of QUEUE_JOBS.faults) {
     async () => {
       const { result, text } = await expectFound(fault);
       expect(reasonIn(result, rule), text).toEqual(REASONS[queue]);
-      await pooled(Array.from({ length: REPLAYS }), REPLAYS_AT_ONCE, async () => {
+      await mapInWorkerPool(Array.from({ length: REPLAYS }), REPLAYS_AT_ONCE, async () => {
         const again = await replay(fault.name);
         expect(failedIn(again.result), again.text).toContain(rule);
       });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import { currentIdOf } from '../../../../extras/effects/search/failure-migration.ts';
-import { prunedSingles } from '../../../../extras/effects/search/pruning.ts';
+import { prunedSingleFaults } from '../../../../extras/effects/search/pruning.ts';
 import type { RunSummary } from '../../../../extras/effects/search/run.ts';
 import { childrenOf } from '../../../../extras/effects/search/tree/tree.ts';
 import type { EffectsOptions, EffectsTested } from '../../../../runs/extras/effects.ts';
@@ -23,7 +23,7 @@ const IS_RECORDING = process.env.RECORD === '1';
 
 /** The first fault of each schedule must be among the single faults that a search plans from the run without faults. */
 function expectPlanned(schedules: readonly Caught[], root: RunSummary): void {
-  const planned = prunedSingles(childrenOf({ schedule: [], run: root }), root).map((each) => scheduleText(each));
+  const planned = prunedSingleFaults(childrenOf({ schedule: [], run: root }), root).map((each) => scheduleText(each));
   for (const first of schedules.flatMap(({ steps }) => steps.slice(0, 1)))
     expect(planned).toContain(scheduleText([{ ...first, at: currentIdOf(first.at, root) }]));
 }

@@ -6,7 +6,7 @@ import { readDocument } from '../../../../model/files/document.ts';
 import type { Parsed } from '../../../../model/input.ts';
 import { problemsText } from '../../../../runs/input-error.ts';
 import { EFFECTS } from '../../../../runs/roles.ts';
-import { concealing } from '../../../../runs/secrets.ts';
+import { createSecretHider } from '../../../../runs/secrets.ts';
 
 export interface Surroundings {
   /** By their paths in the project. */
@@ -28,7 +28,7 @@ function inMemory(texts: Readonly<Record<string, string>>): Files {
 export function attempted(compose: string | object, surroundings: Surroundings = {}): Parsed<string> {
   const { files = {}, environment = {}, here = '/shop' } = surroundings;
   const bytes = Buffer.from(typeof compose === 'string' ? compose : JSON.stringify(compose));
-  const looksSecret = (name: string, value: string) => concealing([], {}, [], [[name, value]])(value) !== value;
+  const looksSecret = (name: string, value: string) => createSecretHider([], {}, [], [[name, value]])(value) !== value;
   return draftFromCompose(
     { bytes, path: '/shop/compose.yml', here, environment, looksSecret },
     inMemory(files),

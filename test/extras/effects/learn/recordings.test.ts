@@ -1,8 +1,8 @@
 /** What a draft takes from a recording: one value for a path parameter, no look-up as an action, and no personal data. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { Places } from '../../../../extras/effects/learn/places.ts';
-import { Substrings } from '../../../../extras/effects/learn/text-index.ts';
+import { ValuePlacesInResponse } from '../../../../extras/effects/learn/places.ts';
+import { SubstringIndex } from '../../../../extras/effects/learn/text-index.ts';
 import { draftOf } from './drafted.ts';
 
 const json = (value: object) => ({ mimeType: 'application/json', text: JSON.stringify(value) });
@@ -80,7 +80,7 @@ test('names, addresses and numbers of a person are made up, and those of product
 
 test('the responses that are searched grow with the length of a recording, and not with its square', async () => {
   const searchesFor = async (length: number) => {
-    const search = vi.spyOn(Places.prototype, 'of');
+    const search = vi.spyOn(ValuePlacesInResponse.prototype, 'of');
     const chained = (_: unknown, n: number) =>
       post(`/carts/step${n % 20}`, { item: `item_${n - 1}x77` }, { id: `item_${n}x77` });
     await draftOf(har(Array.from({ length }, chained)));
@@ -96,7 +96,7 @@ test('the index finds the texts that a search for each would', async () => {
     fc.string({ unit: fc.constantFrom(...'abcd'), minLength, maxLength });
   await fc.assert(
     fc.property(fc.uniqueArray(text(4, 5), { maxLength: 200, size: 'max' }), text(0, 40), (texts, whole) => {
-      expect(new Substrings(texts).within(whole)).toEqual(texts.filter((each) => whole.includes(each)));
+      expect(new SubstringIndex(texts).within(whole)).toEqual(texts.filter((each) => whole.includes(each)));
     }),
   );
 });

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { BRIDGE } from '../../../../extras/effects/sandbox/scripts.ts';
+import { MCP_BRIDGE_SOURCE } from '../../../../extras/effects/sandbox/scripts.ts';
 
 test.each(['', 'data: '])(
   'it escapes U+2028 in an answer that begins with %j, and forwards a last line',
@@ -17,7 +17,7 @@ test.each(['', 'data: '])(
     onTestFinished(() => void server.close());
     await once(server, 'listening');
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const bridge = spawn(process.execPath, ['-e', BRIDGE, 'bridge', url]);
+    const bridge = spawn(process.execPath, ['-e', MCP_BRIDGE_SOURCE, 'bridge', url]);
     bridge.stdin.end(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params: { note: 'a\u2028b' } }));
     expect(await text(bridge.stdout)).toBe('{"jsonrpc":"2.0","id":1,"result":{"note":"a\\u2028b"}}\n');
   },

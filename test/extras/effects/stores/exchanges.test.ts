@@ -40,7 +40,7 @@ test.each([
   ['after', 'message'],
 ])('a cut %s an exchange resets the program, and ends the connection to the server in order', async (when, arrived) => {
   const { program, server } = await relayed(async (bytes, connection) => {
-    if (when === 'after') await connection.sendUnheard(bytes);
+    if (when === 'after') await connection.sendAndDropResponse(bytes);
     connection.cut();
   });
   const heard = buffer(program).catch(({ code }) => code);

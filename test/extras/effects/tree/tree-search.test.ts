@@ -6,7 +6,7 @@ import { type FaultName, type FaultSchedule, scheduleText } from '../../../../co
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { type SearchedRun, searchedRunSchema } from '../../../../extras/effects/search/tree/tree.ts';
 import {
-  type Purpose,
+  type RunPurpose,
   searchTree,
   type TreeOptions,
   type TreeResult,
@@ -183,8 +183,8 @@ describe('a failure', () => {
   });
 
   /** Two calls with this fault each. `fails` is asked at each play of a schedule with a fault. */
-  function withOneFault(fault: FaultName, fails: (purpose: Purpose) => boolean | undefined, jobs = 1) {
-    const play = async (schedule: FaultSchedule, _: unknown, purpose: Purpose) => {
+  function withOneFault(fault: FaultName, fails: (purpose: RunPurpose) => boolean | undefined, jobs = 1) {
+    const play = async (schedule: FaultSchedule, _: unknown, purpose: RunPurpose) => {
       const injector = new Injector(schedule);
       for (const call of ['one', 'other']) injector.at(call, [fault]);
       const isBroken = schedule.length > 0 && fails(purpose);
@@ -203,7 +203,7 @@ describe('a failure', () => {
   }
 
   it.each([1, 2])('is confirmed once for all schedules with its cause, on %d jobs', async (jobs) => {
-    const purposes: Purpose[] = [];
+    const purposes: RunPurpose[] = [];
     const { failures } = await withOneFault('refused', (purpose) => purposes.push(purpose) > 0, jobs);
     expect(purposes.toSorted()).toEqual(['confirm', 'search', 'search']);
     expect(failures).toMatchObject([{ count: 2, reproduced: [2, 2] }]);
@@ -225,7 +225,7 @@ describe('a failure', () => {
   it('is not excused by a confirmation that has missed its fault', async () => {
     const subject: Subject = { calls: 1, bug: [[0, 'refused']] };
     let confirmations = 0;
-    const play = async (schedule: FaultSchedule, _: unknown, purpose: Purpose) =>
+    const play = async (schedule: FaultSchedule, _: unknown, purpose: RunPurpose) =>
       run(subject, purpose === 'confirm' && ++confirmations === 1 ? [] : schedule);
     const result = await search(subject, { depth: 1, play });
     expect(result).toMatchObject({ failures: [{ reproduced: [2, 3] }], unrepeated: [] });
@@ -239,7 +239,7 @@ describe('a failure', () => {
   it('is still confirmed when no further schedule may begin', async () => {
     let plays = 0;
     const subject: Subject = { calls: 2, bug: [[0, 'kill-after']] };
-    const { levels, failures } = await search(subject, { isEnough: () => plays > 1, played: () => plays++ });
+    const { levels, failures } = await search(subject, { isEnough: () => plays > 1, onScheduleDone: () => plays++ });
     expect(levels.map(({ planned, nodes }) => [planned, nodes.length])).toEqual([
       [1, 1],
       [8, 1],
@@ -261,7 +261,7 @@ it('tries every kind of fault early, however many points the first kind has', as
     { calls: 100, bug: [] },
     {
       depth: 1,
-      played: ({ schedule }) => {
+      onScheduleDone: ({ schedule }) => {
         if (schedule.length === 1) singles.push(scheduleText(schedule));
       },
     },

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { MOST_KEPT } from '../../../../extras/incidents/trace-checker/composite-checks.ts';
 import type { Observation } from '../../../../model/observation.ts';
-import { PLAIN } from '../../../../reports/index.ts';
+import { NO_COLOURS } from '../../../../reports/index.ts';
 import { traceText } from '../../../../reports/text/trace.ts';
 import { halfPosted, type Lines, quiet, readsAndPosts, releases, traceOf } from '../../../properties/field-words.ts';
 import { accepted, checked, fileOf, HEADER } from './words.ts';
@@ -30,7 +30,7 @@ describe('composites that have ended', () => {
   });
 
   test('are named in the last line of the report, whose count of checks is smaller than their number suggests', () => {
-    expect(traceText(result, PLAIN).split('\n').at(-1)).toContain('all 1,061 composites were judged');
+    expect(traceText(result, NO_COLOURS).split('\n').at(-1)).toContain('all 1,061 composites were judged');
   });
 
   test('are kept where something is wrong with them, in the order of the trace', () => {

@@ -1,6 +1,6 @@
 /** What a recorded trace shows of a violation. */
 import { describe, expect, test } from 'vitest';
-import { LATEST } from '../../../../extras/incidents/trace-checker/latest-lines.ts';
+import { LINES_PER_GENERATION } from '../../../../extras/incidents/trace-checker/latest-lines.ts';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
 import type { TraceResult } from '../../../../properties/results/trace-result.ts';
 import { longTrace } from '../../../html/long-trace.ts';
@@ -45,10 +45,10 @@ describe('a violation', () => {
   });
 
   test('far into a trace says how many lines are left out, and no verdict that it cannot know', () => {
-    const lines = 2 * LATEST + 100;
+    const lines = 2 * LINES_PER_GENERATION + 100;
     const [first] = shownOf(accepted(fileOf(...longTrace({ lines }))));
-    expect(first?.timeline).toMatchObject({ omitted: lines - LATEST, properties: [] });
-    expect(first?.timeline?.events).toHaveLength(LATEST);
+    expect(first?.timeline).toMatchObject({ omitted: lines - LINES_PER_GENERATION, properties: [] });
+    expect(first?.timeline?.events).toHaveLength(LINES_PER_GENERATION);
     expect(first?.timeline?.events.flatMap(({ verdicts }) => verdicts ?? [])).toEqual([]);
   });
 });
@@ -59,6 +59,6 @@ test('a trace with very many violations shows those of the first ones', () => {
   const result = accepted(fileOf(HEADER, ...lines.flat().map((each, seq) => ({ ...each, seq }))));
   const shown = result.composites.flatMap(({ violations }) => violations.flatMap(({ timeline }) => timeline ?? []));
   expect(shown.length).toBeGreaterThan(100);
-  expect(shown.reduce((sum, { events }) => sum + events.length, 0)).toBeLessThanOrEqual(3 * LATEST);
+  expect(shown.reduce((sum, { events }) => sum + events.length, 0)).toBeLessThanOrEqual(3 * LINES_PER_GENERATION);
   expect(result.composites.at(-1)?.violations[0]?.timeline).toBeUndefined();
 });

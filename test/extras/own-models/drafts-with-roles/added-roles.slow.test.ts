@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { sometimes, verify } from '../../../../index.ts';
-import { STRICT_EXAMPLE } from '../../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../../runs/inputs/examples.ts';
 import { isIn, send } from '../engine/fixture.ts';
 
 const pitfall = async (name: string) =>
@@ -11,7 +11,7 @@ const pitfall = async (name: string) =>
 async function asDraft(system: object) {
   const draft = { extends: 'reference', network: { loses: false, repeats: false }, ...system };
   return (
-    await verify(STRICT_EXAMPLE, { draft, children: 2, allow: 'none', runs: 0, closure: false, maxStates: 3_000 })
+    await verify(STRICT_EXAMPLE_PATH, { draft, children: 2, allow: 'none', runs: 0, closure: false, maxStates: 3_000 })
   ).result;
 }
 

@@ -2,12 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { MUTATIONS } from '../../../../model/composite/mutations.ts';
 import { EXPLORED_MUTANTS } from '../../../../sims/systems/composite/model-checked/mutants.ts';
-import { SETTINGS } from '../../../../sims/systems/composite/model-checked/settings.ts';
+import { COMPARISON_SETTINGS } from '../../../../sims/systems/composite/model-checked/settings.ts';
 import { sampleOf } from '../../../search.ts';
 import { draftNamed, expectSameClosure, expectSameVerdicts } from './both-engines.ts';
 
 /** The open engine plays one composite. */
-const OF_ONE_COMPOSITE = SETTINGS.filter(({ when, children }) => when === undefined && children === undefined);
+const OF_ONE_COMPOSITE = COMPARISON_SETTINGS.filter(
+  ({ when, children }) => when === undefined && children === undefined,
+);
 
 describe.each(['reference', 'published'])('%s', (name) => {
   /** With a second coordinator the published draft has more than three million states. */

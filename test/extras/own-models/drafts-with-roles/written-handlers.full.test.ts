@@ -8,19 +8,19 @@ import { compositePlan } from '../../../../runs/authors/comparison/composite-pla
 import { GENERIC_SEARCHES } from '../../../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { compositeChange } from '../../../../runs/inputs/drafts/draft-change.ts';
-import { packaged, STRICT_EXAMPLE } from '../../../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../../../runs/inputs/examples.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { KNOWN } from '../../../known.ts';
 
 /** Its child in HOLD releases on a second revocation. Its other edit is taken on the first one. */
 const { default: secondRevocation } = await import(
-  packaged('test/corpus/wrong-models/crashes-and-messages/drafts/16-second-revocation.mjs')
+  pathInPackage('test/corpus/wrong-models/crashes-and-messages/drafts/16-second-revocation.mjs')
 );
 const WITH_ROLE = { ...secondRevocation, roles: { bystander: { machine: createMachine({}) } } };
 
 async function verified(draft: typeof WITH_ROLE) {
-  const { result } = await verify(STRICT_EXAMPLE, { draft, children: 1, runs: 0, closure: false });
+  const { result } = await verify(STRICT_EXAMPLE_PATH, { draft, children: 1, runs: 0, closure: false });
   const untaken = (result.remarks ?? []).filter(({ id }) => id === 'never-ran').map(({ text }) => text);
   return { untaken, verdict: result.properties.find(({ property }) => property === 'NO-TIMEOUT-RELEASE')?.verdict };
 }

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { and, assign, createMachine, enqueueActions, or, raise } from 'xstate';
 import { always, traceOfRun, verify } from '../../../../index.ts';
 import { changesOf } from '../../../../reports/policy/test-changes.ts';
-import { someTrySucceeds } from '../../../../runs/extras/own-models/bounded-tries.ts';
-import { formOfDefinition } from '../../../../runs/fingerprints/system-form.ts';
+import { someSucceedsWithinTimeout } from '../../../../runs/extras/own-models/bounded-tries.ts';
+import { normalFormOfDefinition } from '../../../../runs/fingerprints/system-form.ts';
 import { send, simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 
 const worker = createMachine({
@@ -85,8 +85,9 @@ test('an observer that sees nothing is not exercised, unless it only forbids eve
 test('an observer that no events can violate gets a warning', () => {
   const warningsIf = (isTooLarge: (size: number) => boolean) => {
     const guard = ({ event }: { event: { size: number } }): boolean => isTooLarge(event.size);
-    return verified(systemWith(watching({ 'sent.JOB': { guard, target: 'bad' } })), { madeUpTries: someTrySucceeds })
-      .result.warnings;
+    return verified(systemWith(watching({ 'sent.JOB': { guard, target: 'bad' } })), {
+      madeUpTries: someSucceedsWithinTimeout,
+    }).result.warnings;
   };
   expect(warningsIf((size) => Object(size).length > 5)).toEqual([
     expect.stringContaining('observer watch is not violated'),
@@ -120,7 +121,7 @@ function storeWatchedBy(on: object, alarm: unknown = raise({ type: 'ALARM' })): 
   const user = createMachine({ entry: [send('store', 'GO'), send('store', 'PING')] });
   return systemWith(watching(on), { roles: { user: { machine: user }, store: { machine: store, count: 2 } } });
 }
-const warningsOf = (system: object) => verified(system, { madeUpTries: someTrySucceeds }).result.warnings;
+const warningsOf = (system: object) => verified(system, { madeUpTries: someSucceedsWithinTimeout }).result.warnings;
 const NEVER_VIOLATED = [expect.stringContaining('observer watch is not violated')];
 const ifField = (field: string, value: string, target = 'bad') => ({
   guard: ({ event }: { event: Record<string, unknown> }): boolean => event[field] === value,
@@ -170,9 +171,9 @@ test('a name that a property has is refused, and so are observers in a draft', a
 test('the gate notices every change of an observer, and accepts a new one', () => {
   const formWith = ({ most = 1, step = 1, joined = and as typeof or } = {}) => {
     const on = { guard: joined([() => most > 0]), actions: assign({ count: () => step }), target: 'bad' };
-    return formOfDefinition(systemWith(watching({ 'sent.JOB': on })) as never);
+    return normalFormOfDefinition(systemWith(watching({ 'sent.JOB': on })) as never);
   };
-  const without = formOfDefinition({ roles, properties: {} } as never);
+  const without = normalFormOfDefinition({ roles, properties: {} } as never);
   expect([changesOf(formWith(), formWith()), changesOf(without, formWith())]).toEqual([[], []]);
   for (const other of [formWith({ most: 2 }), formWith({ step: 0 }), formWith({ joined: or }), without])
     expect(changesOf(formWith(), other)[0]).toContain('observers.watch');

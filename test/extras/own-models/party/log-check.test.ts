@@ -39,7 +39,7 @@ test('memory does not grow with the states that a party has been in, and a late 
   const before = bytesInUse();
   add(3_000);
   expect((bytesInUse() - before) / 3_000).toBeLessThan(500);
-  expect([check.judged, check.failure, check.gap]).toEqual([4_001, undefined, undefined]);
+  expect([check.comparedLines, check.failure, check.whyLinesWereSkipped]).toEqual([4_001, undefined, undefined]);
   log('party.event', { event: { type: 'ADD' } }, 0);
   expect(check.failure?.steps.at(-1)?.line).toBe(4_002);
 });

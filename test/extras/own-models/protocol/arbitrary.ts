@@ -8,9 +8,9 @@ import {
   type Chart,
   coordinatorIs,
   every,
-  type Happening,
   no,
   type ProtocolDefinition,
+  type ProtocolEvent,
   send,
   some,
   startTimer,
@@ -64,12 +64,12 @@ const tag = fc
   .map((of) => tagOf(...of));
 const condition = fc.tuple(fc.constantFrom(some, every, no), tag).map(([count, name]) => count(name));
 
-const happenings = (event: string): fc.Arbitrary<Happening[]> =>
+const happenings = (event: string): fc.Arbitrary<ProtocolEvent[]> =>
   fc.tuple(
     ...PARTS.map((to) =>
       fc
         .tuple(duration, fc.oneof({ arbitrary: fc.constant({}), weight: 2 }, fc.record({ when: condition })))
-        .map(([after, when]): Happening => ({ name: `${event} at the ${to}`, to, event, after, ...when })),
+        .map(([after, when]): ProtocolEvent => ({ name: `${event} at the ${to}`, to, event, after, ...when })),
     ),
   );
 

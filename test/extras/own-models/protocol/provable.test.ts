@@ -20,7 +20,7 @@ import { verifyingProtocol } from '../../../../extras/own-models/protocol/verifi
 import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
 import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
-import { checking } from '../../../../sims/prover/checker/invariant.ts';
+import { checkingProof } from '../../../../sims/prover/checker/invariant.ts';
 import type { Problem } from '../../../../sims/prover/problem.ts';
 import { byLevel } from '../../../level.ts';
 import { UNINTERRUPTED } from '../../../runs/authors/control.ts';
@@ -107,7 +107,7 @@ test('a property whose first condition never holds is proved, and does not count
 test('the checker rejects an invariant that admits what a property excludes', () => {
   const problem = provableProtocol(systemOf(confirmingAtFour)).settings[0]?.problems[0] as Problem;
   const { moves, views } = invariantOf(problem);
-  expect(() => [...checking(moves, views)]).toThrow('the views of a whole break WHOLE');
+  expect(() => [...checkingProof(moves, views)]).toThrow('the views of a whole break WHOLE');
 });
 
 test('seeded runs refute what an unsound model of the steps would prove', async () => {

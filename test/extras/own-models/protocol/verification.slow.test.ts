@@ -12,7 +12,7 @@ import {
 import { ProtocolSystem, type SentProtocol } from '../../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
-import { codeFromFile } from '../../../../runs/extras/own-models/own-file.ts';
+import { loadUserModelFile } from '../../../../runs/extras/own-models/own-file.ts';
 import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { failingRunsOf } from '../../../../sims/run/campaign/block-result.ts';
@@ -34,7 +34,7 @@ const verdictsOf = (system: ProtocolSystem, participants: number, reductions = f
 };
 
 describe('examples/protocols/two-phase-commit.ts', () => {
-  const read = codeFromFile('examples/protocols/two-phase-commit.ts') as Parsed<SentProtocol>;
+  const read = loadUserModelFile('examples/protocols/two-phase-commit.ts') as Parsed<SentProtocol>;
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const system = new ProtocolSystem(read.value);
 

@@ -1,7 +1,7 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { assign, createMachine, initialTransition, transition } from 'xstate';
-import { assignedBy } from '../../../../extras/own-models/system/short-cut.ts';
+import { assignedOnFastPath } from '../../../../extras/own-models/system/fast-path.ts';
 import { always } from '../../../../index.ts';
 import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { runsOf } from '../../../level.ts';
@@ -44,7 +44,7 @@ law.prop([state, state, fc.nat(3)], { numRuns: runsOf(200) })(
     } as never);
     const [before] = initialTransition(machine);
     const event = { type: 'ADD', by };
-    const assigned = assignedBy(before, event, new Set());
+    const assigned = assignedOnFastPath(before, event, new Set());
     fc.pre(assigned !== undefined);
     const [after] = transition(machine, before, event);
     expect(after.value).toEqual(before.value);
@@ -89,5 +89,5 @@ test.each([
 
 test('an assignment that returns null is left to XState, which takes the event', () => {
   const machine = createMachine({ context: { n: 1 }, on: { GO: { actions: assign(() => null as never) } } });
-  expect(assignedBy(initialTransition(machine)[0], { type: 'GO' }, new Set())).toBeUndefined();
+  expect(assignedOnFastPath(initialTransition(machine)[0], { type: 'GO' }, new Set())).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 /** A step is computed again with its Sets in other orders. Whichever part of its result then differs, that must be noticed. */
 import { expect, test } from 'vitest';
 import { assign, createMachine, raise } from 'xstate';
-import { castOf } from '../../../../extras/own-models/system/roles.ts';
+import { buildPartiesOfRoles } from '../../../../extras/own-models/system/roles.ts';
 import { OrderMatters } from '../../../../model/system/model.ts';
 import { send } from '../engine/fixture.ts';
 
@@ -23,7 +23,7 @@ function reactionTo(transition: object) {
     initial: 'idle',
     states: { idle: { on: { GO: transition as never } }, left: {}, right: {} },
   });
-  const { parties } = castOf(
+  const { parties } = buildPartiesOfRoles(
     { picker: { machine, spontaneous: [{ type: 'GO' }] } },
     { others: { a: ['a'], b: ['b'], c: ['c'] } },
   );

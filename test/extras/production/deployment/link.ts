@@ -1,6 +1,6 @@
 /** The network between the parties and one endpoint of their log. */
 import type { Socket } from 'node:net';
-import { type Relay, TcpProxy } from '../../../../extras/production/conformance/tcp-proxy.ts';
+import { type ChunkForwarder, TcpProxy } from '../../../../extras/production/conformance/tcp-proxy.ts';
 
 export class Link extends TcpProxy {
   /** While it is down, every new connection is closed at once. */
@@ -17,7 +17,7 @@ export class Link extends TcpProxy {
     else super.join(client);
   }
 
-  protected override relay(client: Socket): Relay {
+  protected override relay(client: Socket): ChunkForwarder {
     let last: Promise<unknown> = Promise.resolve();
     return (bytes, into) => {
       if (into !== client) return void into.write(bytes);

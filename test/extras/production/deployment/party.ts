@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
-import { signal as send } from '../../../../conformance/io/launch/tree.ts';
+import { signalIgnoringErrors as send } from '../../../../conformance/io/launch/tree.ts';
 import type { Disk } from '../../../../conformance/io/power/disk.ts';
 import { post, TOKENS } from '../sidecar/sidecars.ts';
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { procFile, signal } from '../../../../conformance/io/launch/tree.ts';
+import { readProcFile, signalIgnoringErrors } from '../../../../conformance/io/launch/tree.ts';
 import { PATIENCE_MS, site } from './fixtures.ts';
 import { bankHooks } from './site.ts';
 
@@ -10,8 +10,8 @@ test('a site that is closed ends the hooks that have outlived their sidecar, and
   const bank = await here.sidecar('bank', (await here.logServer()).url, [], hooks);
   await vi.waitFor(() => expect(readFileSync(here.path('orphan.pid'), 'utf8')).toMatch(/^\d+\n$/), PATIENCE_MS);
   const orphan = Number(readFileSync(here.path('orphan.pid'), 'utf8'));
-  const isRunning = () => procFile(`${orphan}/cmdline`).startsWith('sleep');
-  onTestFinished(() => (isRunning() ? signal(orphan, 'SIGKILL') : undefined));
+  const isRunning = () => readProcFile(`${orphan}/cmdline`).startsWith('sleep');
+  onTestFinished(() => (isRunning() ? signalIgnoringErrors(orphan, 'SIGKILL') : undefined));
   await vi.waitFor(() => expect(isRunning()).toBe(true), PATIENCE_MS);
 
   await bank.stop('SIGKILL');

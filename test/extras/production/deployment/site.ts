@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
-import { attempt, killFound, pidsFrom } from '../../../../conformance/io/launch/tree.ts';
+import { killUntilNoneFound, pidsStartedSince, undefinedIfThrows } from '../../../../conformance/io/launch/tree.ts';
 import type { Composite } from '../../../../extras/production/coordinator/ports.ts';
 import {
   type Compensation,
@@ -162,14 +162,14 @@ export class ProductionSite {
 
   /** The processes that work in the site's folder. */
   private processes(): readonly number[] {
-    const folder = attempt(() => realpathSync(this.folder));
+    const folder = undefinedIfThrows(() => realpathSync(this.folder));
     if (folder === undefined) return [];
-    return pidsFrom(1).filter((pid) => attempt(() => readlinkSync(`/proc/${pid}/cwd`)) === folder);
+    return pidsStartedSince(1).filter((pid) => undefinedIfThrows(() => readlinkSync(`/proc/${pid}/cwd`)) === folder);
   }
 
   /** Hooks outlive a sidecar that was killed, and would write their books while the folder is removed. */
   private async endOrphans(): Promise<void> {
-    killFound(() => this.processes());
+    killUntilNoneFound(() => this.processes());
     const haveEnded = await waitUntil(async () => this.processes().length === 0, END_MS);
     if (!haveEnded) throw new Error(`the processes ${this.processes().join(', ')} still work in ${this.folder}`);
   }

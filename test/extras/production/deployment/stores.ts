@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
 import { waitUntil, within } from '../../../../conformance/io/clock.ts';
-import { procFile, signal } from '../../../../conformance/io/launch/tree.ts';
+import { readProcFile, signalIgnoringErrors } from '../../../../conformance/io/launch/tree.ts';
 import { removeUnlessMounted } from '../../../../conformance/io/mounts.ts';
 import { freePort } from '../../../free-port.ts';
 import { portOf, Servers, type StartedBy } from '../conformance/log/servers.ts';
@@ -52,7 +52,7 @@ export class Postgres {
 
   async shutDown(mode: keyof typeof SHUTDOWNS): Promise<void> {
     this.isUp = false;
-    signal(this.postmaster, SHUTDOWNS[mode]);
+    signalIgnoringErrors(this.postmaster, SHUTDOWNS[mode]);
     if (!(await waitUntil(async () => !existsSync(this.pidFile), START_MS))) throw new Error('the store does not stop');
     await this.server?.stop();
   }
@@ -61,9 +61,9 @@ export class Postgres {
   setPaused(isPaused: boolean): void {
     const { postmaster } = this;
     const name = isPaused ? 'SIGSTOP' : 'SIGCONT';
-    signal(postmaster, name);
-    const children = procFile(`${postmaster}/task/${postmaster}/children`).match(/\d+/g) ?? [];
-    for (const child of children) signal(Number(child), name);
+    signalIgnoringErrors(postmaster, name);
+    const children = readProcFile(`${postmaster}/task/${postmaster}/children`).match(/\d+/g) ?? [];
+    for (const child of children) signalIgnoringErrors(Number(child), name);
     this.isUp = !isPaused;
   }
 

@@ -56,7 +56,9 @@ function outcomesOfStandIn(): readonly string[] {
 }
 
 test('each receipt of the coordinator is an outcome of the stand-in', () => {
-  const outputs = new MachineTable(MACHINE_BUILDERS.head(REFERENCE.rules)).closed().rows.flatMap(([, , each]) => each);
+  const outputs = new MachineTable(MACHINE_BUILDERS.head(REFERENCE.rules))
+    .toCompleteTable()
+    .rows.flatMap(([, , each]) => each);
   const receipts = outputs.flatMap((each) =>
     each.type === 'observe' && each.observation.type === 'receipt' ? each.observation.state : [],
   );

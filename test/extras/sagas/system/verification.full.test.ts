@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../extras/sagas/model/mutations.ts';
 import { NO_SAGA_FAULTS, SAGA_BOUNDS, type SagaBounds } from '../../../../extras/sagas/system/bounds.ts';
 import { verifyingSaga } from '../../../../extras/sagas/system/verification.ts';
-import type { Verified } from '../../../../sims/model-checker/verification-result.ts';
+import type { VerificationOutput } from '../../../../sims/model-checker/verification-result.ts';
 import { sampleOf } from '../../../search.ts';
 import { planOf, sagaDraft } from './fixture.ts';
 
@@ -39,7 +39,7 @@ function verified(
   for (let slice = slices.next(); ; slice = slices.next()) if (slice.done === true) return slice.value.result;
 }
 
-const fallenIn = ({ properties }: Verified['result']) =>
+const fallenIn = ({ properties }: VerificationOutput['result']) =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
 
 describe('every schedule of a saga', () => {

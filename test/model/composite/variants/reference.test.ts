@@ -4,26 +4,26 @@ import { type AnyStateMachine, createActor } from 'xstate';
 import { referenceChild } from '../../../../model/composite/child.ts';
 import { referenceHead } from '../../../../model/composite/coordinator-head.ts';
 import { referenceLeg } from '../../../../model/composite/coordinator-leg.ts';
-import { decides, referenceLog } from '../../../../model/composite/decision-log.ts';
+import { decidingTransition, referenceLog } from '../../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { childMachine } from '../../../../model/composite/variants/child.ts';
 import { headMachine } from '../../../../model/composite/variants/head.ts';
 import { legMachine } from '../../../../model/composite/variants/leg.ts';
 import { decisionLogMachine } from '../../../../model/composite/variants/log.ts';
-import { branchesIn, type Handler, listOf, type NewState } from '../../../../model/machine/redraw.ts';
+import { branchesIn, type ChartStateConfig, type Handler, listOf } from '../../../../model/machine/redraw.ts';
 
 const { rules } = REFERENCE;
 
-function statesIn(state: NewState, path = ''): [string, NewState][] {
+function statesIn(state: ChartStateConfig, path = ''): [string, ChartStateConfig][] {
   const inner = Object.entries(state.states ?? {}).flatMap(([name, each]) => statesIn(each, `${path}/${name}`));
   return [[path, state], ...inner];
 }
 
-const handlersOf = ({ on, always }: NewState): [string, Handler][] => Object.entries({ ...on, always });
+const handlersOf = ({ on, always }: ChartStateConfig): [string, Handler][] => Object.entries({ ...on, always });
 
 /** Adds an action to every entry, exit and transition, as an author's edit would. */
 function edit(chart: AnyStateMachine): void {
-  for (const [, state] of statesIn(chart.config as NewState)) {
+  for (const [, state] of statesIn(chart.config as ChartStateConfig)) {
     state.entry = [...listOf(state.entry), 'edited'];
     state.exit = [...listOf(state.exit), 'edited'];
     for (const [event, handler] of handlersOf(state)) {
@@ -36,7 +36,7 @@ function edit(chart: AnyStateMachine): void {
 
 /** One line for each entry, exit and transition. A variant may put a guard on a transition that has none. */
 const partsOf = (chart: AnyStateMachine): string[] =>
-  statesIn(chart.config as NewState).flatMap(([path, state]) => [
+  statesIn(chart.config as ChartStateConfig).flatMap(([path, state]) => [
     `${path} entry ${JSON.stringify(state.entry)}`,
     `${path} exit ${JSON.stringify(state.exit)}`,
     ...handlersOf(state).flatMap(([event, handler]) =>
@@ -74,7 +74,7 @@ describe.each([
 
 test.each(['CAS.COMMIT.participant', 'CAS.COMMIT.unproven'])('an edit of %s changes what the log does', (type) => {
   const chart = referenceLog();
-  Object.assign(chart.config.states?.EMPTY?.on ?? {}, { [type]: decides('ABORT') });
+  Object.assign(chart.config.states?.EMPTY?.on ?? {}, { [type]: decidingTransition('ABORT') });
   const log = createActor(decisionLogMachine(rules, chart).machine).start();
   log.send({ type });
   expect(log.getSnapshot().value).toBe('ABORT');

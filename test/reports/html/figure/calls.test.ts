@@ -4,8 +4,8 @@ import { CALL_FAULTS, type FaultName } from '../../../../conformance/harness/sea
 import { timelineOf as timelineOfStory } from '../../../../extras/effects/advice/timeline.ts';
 import { traceOf } from '../../../../extras/effects/advice/trace.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
-import { accessesOf, replyOf } from '../../../../reports/html/figure/calls.ts';
-import { historyOf, timelineFigure } from '../../../../reports/html/figure/index.ts';
+import { logAccessSpans, replyOf } from '../../../../reports/html/figure/calls.ts';
+import { callHistoryHtml, timelineFigure } from '../../../../reports/html/figure/index.ts';
 import { html } from '../../../../reports/html/markup.ts';
 import { TIMELINE, textOf } from '../timelines.ts';
 
@@ -67,13 +67,13 @@ describe('accesses to the log', () => {
 
   test('last from the call to the answer, also by way of the write at the log', () => {
     const written = { party: LOG, kind: 'log', text: 'holds ABORT from now on', cause: 0 } as const;
-    expect(accessesOf(timelineOf(tries(PAY, 'ABORT'), written, won(PAY, 'ABORT', 1)))).toEqual([
+    expect(logAccessSpans(timelineOf(tries(PAY, 'ABORT'), written, won(PAY, 'ABORT', 1)))).toEqual([
       { party: PAY, from: 0, to: 2 },
     ]);
   });
 
   test('that overlap are bars that overlap, with the numbers of their steps', () => {
-    const { markup } = html`${historyOf(race)}`;
+    const { markup } = html`${callHistoryHtml(race)}`;
     expect(markup.match(/margin-left:[^"]*/g)).toEqual(['margin-left:0%;width:75%', 'margin-left:25%;width:75%']);
     expect(textOf(markup)).toMatch(/coordinator 1 has written COMMIT pay 2 has written ABORT$/);
     const rows = timelineFigure(race).markup.split('<li ').slice(1);
@@ -82,7 +82,7 @@ describe('accesses to the log', () => {
 
   test('that follow each other need no history', () => {
     const inTurn = timelineOf(tries(PAY, 'ABORT'), won(PAY, 'ABORT', 0), tries(PAY, 'ABORT'), won(PAY, 'ABORT', 2));
-    expect(historyOf(inTurn)).toBeUndefined();
+    expect(callHistoryHtml(inTurn)).toBeUndefined();
   });
 });
 

@@ -1,6 +1,11 @@
 /** A diagram is a drawing and a list that say the same. */
 import { describe, expect, test } from 'vitest';
-import { figureContent, momentAfter, momentPanel, timelineFigure } from '../../../../reports/html/figure/index.ts';
+import {
+  eventStatePanel,
+  figureContent,
+  stateAfterEvent,
+  timelineFigure,
+} from '../../../../reports/html/figure/index.ts';
 import { longTimeline, TIMELINE, textOf } from '../timelines.ts';
 
 const items = (markup: string) => markup.match(/<li data-event.*?<\/li>/gs) ?? [];
@@ -66,15 +71,15 @@ describe('a diagram', () => {
 
 describe('how things stood after an event', () => {
   test('is the last state of every party, and the last verdict of every property', () => {
-    expect(momentAfter(TIMELINE, 4)).toEqual({
+    expect(stateAfterEvent(TIMELINE, 4)).toEqual({
       states: [undefined, 'ABORT', 'PREPARED', 'PREPARED'],
       verdicts: ['not exercised', 'not exercised', 'not exercised'],
     });
-    expect(momentAfter(TIMELINE, 6).verdicts).toEqual(['violated', 'held', 'not exercised']);
+    expect(stateAfterEvent(TIMELINE, 6).verdicts).toEqual(['violated', 'held', 'not exercised']);
   });
 
   test('is said in words, with the reason for the event', () => {
-    expect(textOf(momentPanel(TIMELINE, 6, (code) => `(what ${code} says)`).markup)).toBe(
+    expect(textOf(eventStatePanel(TIMELINE, 6, (code) => `(what ${code} says)`).markup)).toBe(
       'Step 6 at 5,000 ms pay POSTS Go to the event that led to it States after it log ABORT pay EFFECTUATED book PREPARED Broken I1 (what I1 says) Hold so far: 1 LIN (what LIN says) Not reached in this schedule: 1 T2 (what T2 says)',
     );
   });

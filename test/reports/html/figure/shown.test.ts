@@ -1,6 +1,6 @@
 /** Which events a diagram shows, and which can have led to another. */
 import { describe, expect, test } from 'vitest';
-import { causalPast, eventsAtFirst, mainEvents } from '../../../../reports/html/figure/index.ts';
+import { causalPast, initiallyShownEvents, mainEvents } from '../../../../reports/html/figure/index.ts';
 import { EVENTS, longTimeline, TIMELINE } from '../timelines.ts';
 
 describe('the events of a diagram', () => {
@@ -13,14 +13,14 @@ describe('the events of a diagram', () => {
   });
 
   test('are at first the last ones of a long run, with everything that shows the violation', () => {
-    const shown = eventsAtFirst(longTimeline(10_000));
+    const shown = initiallyShownEvents(longTimeline(10_000));
     expect(shown[0]).toBe(0);
     expect(shown.slice(1)).toEqual(Array.from({ length: 100 }, (_, index) => 9_900 + index));
   });
 
   test('are more than two where a run has hardly any step: also what led to them', () => {
     const details = EVENTS.map((event) => ({ ...event, isDetail: true as const, kind: 'other' as const, party: 2 }));
-    expect(eventsAtFirst({ ...TIMELINE, events: details })).toEqual([0, 1, 2, 3, 4, 5, 6]);
+    expect(initiallyShownEvents({ ...TIMELINE, events: details })).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 });
 

@@ -1,7 +1,7 @@
 /** A page shows no inner name of a built-in machine, and keeps those of a user's protocol. */
 import { expect, test } from 'vitest';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
-import { withStateWords } from '../../../../reports/html/figure/index.ts';
+import { withReadableStateNames } from '../../../../reports/html/figure/index.ts';
 import { TIMELINE } from '../timelines.ts';
 
 const STATES = ['PREPARED.casing', 'PREPARED.HOLD.waiting', 'IN_DOUBT.about_ABORT'];
@@ -12,12 +12,12 @@ const timelineOf = (role: string): Timeline => ({
 });
 
 test('inner states and events are words, the same in events and in the chart', () => {
-  const { events, charts } = withStateWords(timelineOf('child'));
+  const { events, charts } = withReadableStateNames(timelineOf('child'));
   const words = ['PREPARED, writing to the log', 'PREPARED, HOLD', 'IN DOUBT, about ABORT'];
   expect(events.map(({ states }) => states?.[0]?.[1])).toEqual(words);
   expect(charts).toMatchObject([{ states: words, arrows: [{ labels: ['its write is refused: ABORT'] }] }]);
 });
 
 test("a protocol keeps its author's names", () => {
-  expect(withStateWords(timelineOf('participant'))).toEqual(timelineOf('participant'));
+  expect(withReadableStateNames(timelineOf('participant'))).toEqual(timelineOf('participant'));
 });

@@ -3,7 +3,7 @@ import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import type { Check, Evidence } from '../../../../reports/check.ts';
 import { conclusionOf } from '../../../../reports/checks.ts';
-import { judgedChecks } from '../../../../reports/formats/judged-checks.ts';
+import { checksToReport } from '../../../../reports/formats/judged-checks.ts';
 import { runPage } from '../../../../reports/html/index.ts';
 import type { RunRecord } from '../../../../reports/run/record.ts';
 import { anyRun } from '../../formats/any-run.ts';
@@ -228,7 +228,7 @@ describe('whatever a target says', () => {
     expect(tags.filter((tag) => tag === 'script')).toHaveLength(4);
     expect(page).not.toMatch(/\s(?:src|href)="(?!#|data:)/);
     expect(page.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
-    expect(heading(page).toLowerCase()).toContain(`${conclusionOf(judgedChecks(run))}:`);
+    expect(heading(page).toLowerCase()).toContain(`${conclusionOf(checksToReport(run))}:`);
   });
 
   test('is shown as it was said, also in a diagram', () => {

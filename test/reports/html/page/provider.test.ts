@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
 import { stepNumbers } from '../../../../properties/results/timeline-steps.ts';
 import { html } from '../../../../reports/html/markup.ts';
-import { providerTable, withProvider } from '../../../../reports/html/page/provider.ts';
+import { providerTable, withProviderLane } from '../../../../reports/html/page/provider.ts';
 import { runConformance } from '../../../../runs/library/conformance.ts';
 import { textOf } from '../timelines.ts';
 
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 
 const atProvider = (wire: string): readonly string[] => {
-  const { events, parties } = withProvider(timeline, wire);
+  const { events, parties } = withProviderLane(timeline, wire);
   return events.filter((event) => parties[event.with ?? -1]?.name === 'provider').map(({ text }) => text);
 };
 
@@ -29,7 +29,7 @@ test('each effect goes to the provider with its amount and its key, and the step
     expect.stringMatching(/^POSTS.*, 100\.00 EUR, key .*handle-1 1$/),
     expect.stringMatching(/^POSTS.*, 100\.00 EUR, key .*handle-1 2$/),
   ]);
-  expect(stepNumbers(withProvider(timeline, messages))).toEqual(stepNumbers(timeline));
+  expect(stepNumbers(withProviderLane(timeline, messages))).toEqual(stepNumbers(timeline));
 });
 
 test('the table has each call with its answer, although a restarted sink uses its ids again', () => {

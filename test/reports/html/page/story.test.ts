@@ -1,18 +1,22 @@
 /** The words at the head of a cause: nobody must take a right step for the wrong one. */
 import { describe, expect, test } from 'vitest';
-import type { Parting, Timeline } from '../../../../properties/results/timeline.ts';
+import type { DraftDivergence, Timeline } from '../../../../properties/results/timeline.ts';
 import { evidenceOfFailure } from '../../../../reports/evidence.ts';
 import { explain } from '../../../../reports/explanation/index.ts';
-import { story } from '../../../../reports/html/page/story.ts';
+import { explanationHtml } from '../../../../reports/html/page/explanation.ts';
 import { FAILURE } from '../../sample.ts';
 import { longTimeline, TIMELINE, textOf } from '../timelines.ts';
 
 const EVIDENCE = { ...evidenceOfFailure(FAILURE), schedule: [] };
 const told = (more: Partial<Timeline>): string => {
   const timeline = { ...TIMELINE, ...more };
-  return textOf(story(explain({ ...EVIDENCE, timeline }), timeline).markup);
+  return textOf(explanationHtml(explain({ ...EVIDENCE, timeline }), timeline).markup);
 };
-const RIGHT: Parting = { draft: 'reference', event: 6, instead: { party: 'pay', text: 'RELEASES', state: 'RELEASED' } };
+const RIGHT: DraftDivergence = {
+  draft: 'reference',
+  event: 6,
+  instead: { party: 'pay', text: 'RELEASES', state: 'RELEASED' },
+};
 const noReturn = { event: 4, instead: ['pay reads EMPTY'] };
 
 describe('the story of a failure', () => {
@@ -44,7 +48,7 @@ describe('the story of a failure', () => {
 
   test('folds its steps only if a short diagram tells them', () => {
     const isFolded = (timeline: Timeline, isDrawn: boolean): boolean =>
-      story(explain({ ...EVIDENCE, timeline }), timeline, isDrawn).markup.includes('The steps as text');
+      explanationHtml(explain({ ...EVIDENCE, timeline }), timeline, isDrawn).markup.includes('The steps as text');
     expect([isFolded(TIMELINE, true), isFolded(TIMELINE, false), isFolded(longTimeline(40), true)]).toEqual([
       true,
       false,
@@ -54,6 +58,8 @@ describe('the story of a failure', () => {
 
   test('is what was seen if there is no timeline', () => {
     const explanation = explain({ ...EVIDENCE, seen: ['first at 5 ms: it posts', 'b', 'c', 'd'] });
-    expect(textOf(story(explanation, undefined).markup)).toContain('Seen first at 5 ms: it posts b c 1 more d');
+    expect(textOf(explanationHtml(explanation, undefined).markup)).toContain(
+      'Seen first at 5 ms: it posts b c 1 more d',
+    );
   });
 });

@@ -1,7 +1,7 @@
 /** What a run tried is told by facts that the simulator counts, so their names have to agree. */
 import { expect, test } from 'vitest';
 import { html } from '../../../../reports/html/markup.ts';
-import { FAULT_COUNTS, tried } from '../../../../reports/html/page/tried.ts';
+import { effortSummary, FAULT_COUNTS } from '../../../../reports/html/page/tried.ts';
 import { WITNESSES } from '../../../../sims/systems/composite/witnesses.ts';
 
 test('every fault that a page names is one that the simulator counts', () => {
@@ -15,5 +15,7 @@ test('a page says how much was tried, and which faults came up', () => {
     { name: 'seen: child crashed', value: 7 },
     { name: 'seen: message lost', value: 1 },
   ];
-  expect(html`${tried(about)}`.markup).toContain('2,000 runs; among them 7 crashes of a child, 1 lost message.');
+  expect(html`${effortSummary(about)}`.markup).toContain(
+    '2,000 runs; among them 7 crashes of a child, 1 lost message.',
+  );
 });

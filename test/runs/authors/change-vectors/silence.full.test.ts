@@ -6,19 +6,19 @@ import { expect, test } from 'vitest';
 import { statePathOfKey } from '../../../../model/composite/changed-transitions.ts';
 import { type Draft, REFERENCE } from '../../../../model/composite/draft.ts';
 import { machineOf } from '../../../../model/composite/machines.ts';
-import { type ClosedMachine, eventOfRow, stateOfRow } from '../../../../model/machine/closed-machine.ts';
+import { type CompleteTable, eventOfRow, stateOfRow } from '../../../../model/machine/complete-table.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { Output } from '../../../../model/outputs.ts';
 import { changeVectors } from '../../../../runs/authors/change-vectors/change-vectors.ts';
 import { ChildMachine } from '../../../../runs/authors/change-vectors/child-machine.ts';
 import { ExactChild } from '../../../../runs/authors/change-vectors/exact-child.ts';
-import { Possibilities } from '../../../../runs/authors/change-vectors/possibilities.ts';
-import { isAmong } from '../../../../runs/authors/change-vectors/situation.ts';
+import { SituationSets } from '../../../../runs/authors/change-vectors/possibilities.ts';
+import { isOutcomeAmong } from '../../../../runs/authors/change-vectors/situation.ts';
 import { KNOWN } from '../../../known.ts';
 
-type Row = ClosedMachine['rows'][number];
+type Row = CompleteTable['rows'][number];
 
-const CHILD = new MachineTable(machineOf(REFERENCE, 'child')).closed();
+const CHILD = new MachineTable(machineOf(REFERENCE, 'child')).toCompleteTable();
 const stateName = (state: number): string => statePathOfKey(CHILD.states[state]?.key ?? '');
 
 /** Names a timer or a call by the state in which the child then waits for it. */
@@ -65,9 +65,9 @@ test('the child has timers and calls', () => {
 
 test.each(PIECES.filter((piece) => !isInvisible(piece)))('a sink without %s differs in some vector', KNOWN, (piece) => {
   const { list } = changeVectors([draftWith('baseline', givingUpAt(piece)), REFERENCE], { transitions: [], rules: [] });
-  const sink = new Possibilities(new ExactChild(new ChildMachine(draftWith('sink', without(piece)), 'any')));
+  const sink = new SituationSets(new ExactChild(new ChildMachine(draftWith('sink', without(piece)), 'any')));
   const differing = list.filter(({ steps, allowed: [, ofChanged] }) =>
-    sink.endingOf(sink.afterScript(steps)).outcomes.some((outcome) => !isAmong(outcome, ofChanged)),
+    sink.endingOf(sink.afterScript(steps)).outcomes.some((outcome) => !isOutcomeAmong(outcome, ofChanged)),
   );
   expect(differing).not.toEqual([]);
 });

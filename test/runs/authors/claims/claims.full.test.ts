@@ -13,7 +13,7 @@ import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { comparedFamilies } from '../../../../runs/library/compared-families.ts';
 import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { USUAL } from '../../../../sims/systems/composite/proved/faults.ts';
+import { USUAL_FAULT_BOUNDS } from '../../../../sims/systems/composite/proved/faults.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 
 const fromRoot = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
@@ -55,7 +55,7 @@ test.each([
 
 test('a large search ends at the first pause after an interruption, and passes nothing', async () => {
   const system = new CompositeSystem(REFERENCE);
-  const setting = { name: 'large', judgedBy: 'steps', act: plainAct(5), bounds: USUAL } as const;
+  const setting = { name: 'large', judgedBy: 'steps', act: plainAct(5), bounds: USUAL_FAULT_BOUNDS } as const;
   let pauses = 0;
   const options = { mostStates: 1_000_000, pause: async () => pauses++, stop: () => pauses > 0 };
   const { unfinished } = await specialisedSearch([system, system], setting, options).run(CHANGED, ['T1']);

@@ -7,7 +7,7 @@ import type { ClaimAnswer } from '../../../../properties/results/result.ts';
 import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
 import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
-import { STRICT_EXAMPLE } from '../../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../../runs/inputs/examples.ts';
 import { boundsFrom } from '../../../../runs/inputs/exploration.ts';
 import { verificationOf } from '../../../../runs/library/verify.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
@@ -67,7 +67,7 @@ test('compare passes no claim that verify finds violated', { timeout: 3_600_000 
     const answers = await honestAnswers(draft, isAllowGiven ? allow : undefined);
     fc.pre(answers.some(({ verdict }) => verdict !== 'proved'));
     const bounds = { allow, children: 2, liveness: true, proofs: false, runs: 0, maxStates: 60_000 };
-    const { properties } = await verificationOf(STRICT_EXAMPLE, { draft, ...bounds });
+    const { properties } = await verificationOf(STRICT_EXAMPLE_PATH, { draft, ...bounds });
     const violated = properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
     const kept = answers.filter(({ verdict }) => verdict === 'passed' || verdict === 'proved');
     expect(kept.filter(({ property }) => violated.includes(property))).toEqual([]);

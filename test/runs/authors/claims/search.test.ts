@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CHANGED } from '../../../../properties/results/result.ts';
 import { checkOfSearches } from '../../../../runs/authors/claims/search.ts';
-import { judgeBy } from '../../../../runs/authors/judge/judge.ts';
+import { judgeWithOneCheck } from '../../../../runs/authors/judge/judge.ts';
 import { FAULT_FREE, isWithinBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 
 test.each([
@@ -13,7 +13,7 @@ test.each([
   const narrow = { ...wide, name: 'narrow', isWithin: (other: object) => other === wide };
   const made: string[] = [];
   const check = checkOfSearches('extra search', [wide, narrow], (name) => made.push(name));
-  await judgeBy(CHANGED, check, ['RCPT'], { stop: () => false });
+  await judgeWithOneCheck(CHANGED, check, ['RCPT'], { stop: () => false });
   expect(made).toEqual(expected);
 });
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseDraft } from '../../../../model/composite/draft.ts';
 import { BASELINE, CHANGED, type ComparedSide } from '../../../../properties/results/result.ts';
-import { ComparedRuns } from '../../../../runs/authors/comparison/compared-runs.ts';
+import { SeededRunsOfBothDrafts } from '../../../../runs/authors/comparison/compared-runs.ts';
 import { differenceOf } from '../../../../runs/authors/comparison/difference.ts';
 import { judgeDraft, type PropertyPlan } from '../../../../runs/authors/comparison/judgment.ts';
 import { KnownEvidence } from '../../../../runs/authors/judge/evidence.ts';
@@ -26,7 +26,7 @@ async function compared(a: string, b: string, passedBySearch: readonly string[] 
     surveys: [
       { checks: (id) => passedBySearch.includes(id), run: async (_side, exercised) => ({ exercised, settings: [] }) },
     ],
-    seededRuns: new ComparedRuns(inThisThread(), [first.value, second.value], options),
+    seededRuns: new SeededRunsOfBothDrafts(inThisThread(), [first.value, second.value], options),
   };
   const effort = { proves: () => false, refutes: () => false, searchesOpen: () => false, repeatsSurveys: false };
   const judged = (side: ComparedSide) => judgeDraft(side, plan, effort, new KnownEvidence(), options);

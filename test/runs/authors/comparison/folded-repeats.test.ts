@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withFoldedRepeats } from '../../../../runs/authors/comparison/folded-repeats.ts';
+import { withRepeatedStepsCollapsed } from '../../../../runs/authors/comparison/folded-repeats.ts';
 
 const stepOf = (text: string) => ({ text });
 const folded = (texts: readonly string[]): readonly string[] =>
-  withFoldedRepeats(texts.map(stepOf), stepOf).map(({ text }) => text);
+  withRepeatedStepsCollapsed(texts.map(stepOf), stepOf).map(({ text }) => text);
 
 test('a loop is shown once', () => {
   expect(folded([...'xababababay'])).toEqual(['x', 'a', 'b', '(the previous 2 steps happen 3 more times)', 'a', 'y']);

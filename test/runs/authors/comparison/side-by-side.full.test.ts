@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
-import { traceWords } from '../../../../properties/event-words.ts';
+import { phrasesOfTrace } from '../../../../properties/event-words.ts';
 import { monitorSettingsFor } from '../../../../properties/property.ts';
 import type { SeparatingSchedule } from '../../../../properties/results/result.ts';
 import { CHANGED } from '../../../../properties/results/result.ts';
-import { PLAIN } from '../../../../reports/paint.ts';
+import { NO_COLOURS } from '../../../../reports/colours.ts';
 import { scheduleLines } from '../../../../reports/text/comparison.ts';
-import { ComparedRuns } from '../../../../runs/authors/comparison/compared-runs.ts';
+import { SeededRunsOfBothDrafts } from '../../../../runs/authors/comparison/compared-runs.ts';
 import { type ComparedDraft, separatingSchedule } from '../../../../runs/authors/comparison/separating-schedule.ts';
 import { settingsOfTask } from '../../../../runs/authors/comparison/task-settings.ts';
 import { searchDraft, type ViolatingPath } from '../../../../runs/authors/search/search.ts';
@@ -19,7 +19,7 @@ import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { ALL_MUTANTS, type Mutant } from '../../../sims/mutants.ts';
 
 function expectEndsWith(run: SeparatingSchedule, violation: string): void {
-  const steps = scheduleLines([run], ['original', 'mutant'], PLAIN).filter((line) => /^[ >] +\d+ {2}/.test(line));
+  const steps = scheduleLines([run], ['original', 'mutant'], NO_COLOURS).filter((line) => /^[ >] +\d+ {2}/.test(line));
   expect(steps).toHaveLength(run.schedule.length);
   expect(steps.at(-1), run.property).toMatch(/^>/);
   expect(steps.at(-1), run.property).toContain(violation);
@@ -29,7 +29,7 @@ function expectEndsWith(run: SeparatingSchedule, violation: string): void {
 function violatingWords({ path: { trace, lastIndex: at }, endless }: ViolatingPath): string {
   const isRelease = trace[at]?.type === 'dropped' && trace[at - 1]?.type === 'released';
   /** A report names a message without the model's data in braces. */
-  return endless?.at(-1)?.replace(/\{[^}]*\}/g, '') ?? (isRelease ? 'RELEASES' : (traceWords(trace)[at] as string));
+  return endless?.at(-1)?.replace(/\{[^}]*\}/g, '') ?? (isRelease ? 'RELEASES' : (phrasesOfTrace(trace)[at] as string));
 }
 
 function settingsOf({ setting }: Mutant): readonly NamedSetting[] {
@@ -67,7 +67,7 @@ async function isCaughtBySeededRuns(original: Draft, mutant: Draft): Promise<boo
     stop: () => false,
     progress: () => {},
   };
-  const search = new ComparedRuns(inThisThread(), [original, mutant], options);
+  const search = new SeededRunsOfBothDrafts(inThisThread(), [original, mutant], options);
   const { violations } = await search.run(CHANGED, [mutant.mutation?.caughtBy ?? '']);
   for (const { run } of violations) {
     const { events, properties } = run.timeline ?? expect.unreachable();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../../../../model/observation.ts';
-import { stuckText } from '../../../../runs/authors/comparison/stuck-children.ts';
+import { stuckChildrenText } from '../../../../runs/authors/comparison/stuck-children.ts';
 
 const of = (child: string, ...events: object[]) => events.map((event) => ({ child, ...event }) as Observation);
 const RESERVED = { type: 'reserved' };
@@ -15,11 +15,11 @@ test.each([
   ['releases', [PREPARED, { type: 'released' }, { type: 'dropped' }]],
   ['posts', [PREPARED, { type: 'posted' }]],
 ])('a child that reserves and then %s is not called stuck', (_name, events) => {
-  expect(stuckText([...of('pay', RESERVED, ...events), ...of('book', RESERVED, PREPARED)], END)).toBe(
+  expect(stuckChildrenText([...of('pay', RESERVED, ...events), ...of('book', RESERVED, PREPARED)], END)).toBe(
     'book is stuck in the state PREPARED.waiting with its reservation, and no timer is left',
   );
 });
 
 test('without an open promise, the state of each child is given', () => {
-  expect(stuckText(of('pay', RESERVED), END)).toBe('pay ends in the state ENDED, and no timer is left');
+  expect(stuckChildrenText(of('pay', RESERVED), END)).toBe('pay ends in the state ENDED, and no timer is left');
 });

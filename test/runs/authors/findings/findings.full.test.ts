@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { packaged } from '../../../../conformance/io/package-files.ts';
+import { pathInPackage } from '../../../../conformance/io/package-files.ts';
 import { proofOf } from '../../../../runs/library/prove.ts';
 import { ISSUES } from '../../../../runs/review/issues.ts';
 import { folder } from '../../../bin/folder.ts';
@@ -28,7 +28,7 @@ test('the published draft with all the repairs of that page has proofs of both t
 });
 
 test('the weaker formula on EH_C fails for a coordinator that never checks the handle', () => {
-  const draft = `${packaged('examples/review/checked-handle.ts')}+M-38`;
+  const draft = `${pathInPackage('examples/review/checked-handle.ts')}+M-38`;
   const { out } = finality([
     'verify',
     '--draft',
@@ -38,12 +38,12 @@ test('the weaker formula on EH_C fails for a coordinator that never checks the h
   expect(out).toMatch(/^ +currentAtCheck +(violated|failed)/im);
 });
 
-const PAGE = readFileSync(packaged('docs/generated/findings.md'), 'utf8');
+const PAGE = readFileSync(pathInPackage('docs/generated/findings.md'), 'utf8');
 const RUNS = [...PAGE.matchAll(/```sh\nfinality (verify .*)\n```\n\n```text\n([^`]+)```/g)];
 const REPAIRS = [...PAGE.matchAll(/`finality (verify [^`]+)` finds no such run in ([\d,]+) states/g)];
 const SEARCHES = ISSUES.flatMap(({ search, timed }) => (timed === undefined ? [search] : [search, timed]));
 const argumentsOf = (command = ''): readonly string[] =>
-  command.split(' ').map((word) => (word.startsWith('examples/') ? packaged(word) : word));
+  command.split(' ').map((word) => (word.startsWith('examples/') ? pathInPackage(word) : word));
 
 test('each search of the review has a run and a repair on the page, and the page has no other', () => {
   expect([RUNS.length, REPAIRS.length]).toEqual([SEARCHES.length, SEARCHES.length]);

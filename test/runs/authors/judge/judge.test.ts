@@ -6,7 +6,7 @@ import { rowsUsedIn } from '../../../../model/machine/outline.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import { judge, lostProofs } from '../../../../runs/authors/judge/judge.ts';
 import type { CheckFindings, JudgedCounterexample, Plan, PlannedCheck } from '../../../../runs/authors/judge/plan.ts';
-import { WrittenTransitions } from '../../../../runs/authors/judge/written-transitions.ts';
+import { EditedTransitionCoverage } from '../../../../runs/authors/judge/written-transitions.ts';
 import { UNINTERRUPTED } from '../control.ts';
 
 type TestCheck = PlannedCheck<string, JudgedCounterexample>;
@@ -82,7 +82,7 @@ const TRANSITION = {
 };
 const TAKES_IT = { ...HOLDS, tables: [{ log: usedTable }] };
 const written = (unreachable?: Record<string, string[]>) => ({
-  written: WrittenTransitions.inFile({ log: [TRANSITION] }, unreachable),
+  written: EditedTransitionCoverage.inFile({ log: [TRANSITION] }, unreachable),
 });
 
 test('further faults are tried only while a written transition is untaken', async () => {

@@ -9,7 +9,7 @@ import {
   DELEGATION_CONTROLS,
   SAGA_CONTROLS,
 } from '../../../../runs/authors/mutations/controls.ts';
-import { ENOUGH, judgeControl } from '../../../../runs/authors/mutations/judge-control.ts';
+import { judgeControl, RUNS_TO_PASS_CONTROL } from '../../../../runs/authors/mutations/judge-control.ts';
 import { DELEGATION_SCENARIOS } from '../../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
 import { planOf, sagaDraft } from '../../../extras/sagas/system/fixture.ts';
@@ -20,18 +20,21 @@ import { delegationDraft, exampleOf } from '../../../sims/systems/delegation/fix
 describe('correct schedules that naive checkers flag', () => {
   it.each(CONTROL_CASES)('$id is never flagged', ({ id, draft, scenario }) => {
     const plan = { id, act: strictAct(), scenarios: [scenarioNamed(scenario)] };
-    expect(judgeControl(composite(draft), plan)).toEqual({ seen: ENOUGH, flagged: [] });
+    expect(judgeControl(composite(draft), plan)).toEqual({ seen: RUNS_TO_PASS_CONTROL, flagged: [] });
   });
 
   it.each(DELEGATION_CONTROLS)('$id is never flagged', ({ id, example }) => {
     const plan = { id, act: exampleOf(example), scenarios: DELEGATION_SCENARIOS };
     const system = new DelegationSystem(delegationDraft('gate-reference'));
-    expect(judgeControl(system, plan)).toEqual({ seen: ENOUGH, flagged: [] });
+    expect(judgeControl(system, plan)).toEqual({ seen: RUNS_TO_PASS_CONTROL, flagged: [] });
   });
 
   it.each(SAGA_CONTROLS)('$id is never flagged', ({ id, example }) => {
     const plan = { id, act: planOf(example), scenarios: SAGA_SCENARIOS };
-    expect(judgeControl(new SagaSystem(sagaDraft('saga-reference')), plan)).toEqual({ seen: ENOUGH, flagged: [] });
+    expect(judgeControl(new SagaSystem(sagaDraft('saga-reference')), plan)).toEqual({
+      seen: RUNS_TO_PASS_CONTROL,
+      flagged: [],
+    });
   });
 
   it('covers every control of the registry', () => {

@@ -5,14 +5,14 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { examplesFor } from '../../../../bin/commands/mutation-table.ts';
+import { examplesToMutate } from '../../../../bin/commands/mutation-table.ts';
 import { BINDING_MUTATIONS } from '../../../../model/composite/binding-mutations.ts';
 import { MUTATIONS } from '../../../../model/composite/mutations.ts';
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../../../../model/registry/index.ts';
 import { DOCUMENT_MUTATIONS } from '../../../../properties/lint/document-mutations.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
-import { COMPOSITE_IDS, TABLE_IDS } from '../../../../runs/authors/mutations/expectations.ts';
+import { COMPOSITE_MUTATION_IDS, SIMULATED_MUTATION_IDS } from '../../../../runs/authors/mutations/expectations.ts';
 import { judgeMutation } from '../../../../runs/authors/mutations/judge-mutation.ts';
 import { mutantOf } from '../../../../runs/authors/mutations/mutants.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
@@ -85,7 +85,7 @@ describe('every mutation that schedules judge is caught, in a recorded run, by a
 
 describe('every mutation that needs no schedule is caught by vectors or lint, and nothing is broken without it', () => {
   it.each(bySight)('$id ($judgedBy)', async ({ id }) => {
-    const { row } = await judgeMutation(inThisThread(), id, examplesFor(golden.seed), { enough: 1, limit: 1 });
+    const { row } = await judgeMutation(inThisThread(), id, examplesToMutate(golden.seed), { enough: 1, limit: 1 });
     expect(row.kills.map(({ outcome }) => outcome)).toEqual(row.kills.map(() => 'killed'));
     expect(row.kills.map(({ cleanWithoutMutation }) => cleanWithoutMutation)).toEqual(row.kills.map(() => true));
   });
@@ -93,17 +93,17 @@ describe('every mutation that needs no schedule is caught by vectors or lint, an
 
 describe('the table', () => {
   it('has 61 rows, each of a machine, a binding rule or a document', () => {
-    expect(COMPOSITE_IDS).toHaveLength(61);
+    expect(COMPOSITE_MUTATION_IDS).toHaveLength(61);
     const known = [...MUTATIONS, ...BINDING_MUTATIONS, ...DOCUMENT_MUTATIONS].map(({ id }) => id);
-    expect([...new Set(known)].sort()).toEqual([...COMPOSITE_IDS].sort());
+    expect([...new Set(known)].sort()).toEqual([...COMPOSITE_MUTATION_IDS].sort());
   });
 
   fullTest('is recorded with the rows of the gate and of sagas behind it, which are found again', async () => {
-    expect(golden.rows.map(({ mutation }) => mutation)).toEqual(TABLE_IDS);
+    expect(golden.rows.map(({ mutation }) => mutation)).toEqual(SIMULATED_MUTATION_IDS);
     const { seed, limit } = golden;
     const repeated = ['M-62', 'M-74', 'M-88', 'M-92'];
     const again = await Promise.all(
-      repeated.map((id) => judgeMutation(inThisThread(), id, examplesFor(seed), { limit, enough: 4 })),
+      repeated.map((id) => judgeMutation(inThisThread(), id, examplesToMutate(seed), { limit, enough: 4 })),
     );
     const rows = again.map(({ row }) => row);
     expect(recordedTable({ composite: '', scenarios: [], seed, limit, rows }).rows).toEqual(

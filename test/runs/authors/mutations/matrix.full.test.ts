@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { examplesFor } from '../../../../bin/commands/mutation-table.ts';
+import { examplesToMutate } from '../../../../bin/commands/mutation-table.ts';
 import { machineOf } from '../../../../model/composite/machines.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import { EXPECTED_VERDICTS } from '../../../../model/registry/index.ts';
 import type { MutationMatrixResult } from '../../../../properties/results/matrix-result.ts';
 import { judgeControl } from '../../../../runs/authors/mutations/judge-control.ts';
 import { MATRIX_IDS, mutationMatrix } from '../../../../runs/authors/mutations/matrix.ts';
-import type { DraftWith } from '../../../../runs/authors/mutations/mutants.ts';
+import type { DraftWithSuffix } from '../../../../runs/authors/mutations/mutants.ts';
 import { necessityOf } from '../../../../runs/authors/mutations/necessity.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { EXPLORED_DIFFERENCES } from '../../../../scripts/explored-differences.ts';
@@ -28,10 +28,10 @@ const OPTIONS = {
 };
 function matrixOf(
   ids: readonly string[],
-  draftWith: DraftWith = (more) => draftNamed(`reference${more}`),
+  draftWith: DraftWithSuffix = (more) => draftNamed(`reference${more}`),
   options = OPTIONS,
 ): Promise<MutationMatrixResult> {
-  return mutationMatrix(inThisThread(), draftWith, examplesFor('1'), ids, options);
+  return mutationMatrix(inThisThread(), draftWith, examplesToMutate('1'), ids, options);
 }
 
 describe('the recorded matrix', () => {
@@ -78,8 +78,8 @@ describe('a mutation that nothing notices', () => {
   });
 
   it('survives where a machine of the draft does not read the rule', async () => {
-    const child = new MachineTable(machineOf(draftNamed('reference'), 'child')).closed();
-    const own: DraftWith = (more) => ({
+    const child = new MachineTable(machineOf(draftNamed('reference'), 'child')).toCompleteTable();
+    const own: DraftWithSuffix = (more) => ({
       ...draftNamed(`reference${more}`),
       name: `own.ts${more}`,
       written: { from: 'reference', rules: [], machines: { child } },

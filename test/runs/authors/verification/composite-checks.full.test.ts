@@ -6,7 +6,7 @@ import { type Draft, REFERENCE } from '../../../../model/composite/draft.ts';
 import type { VerificationResult } from '../../../../properties/results/result.ts';
 import { verificationOfComposite } from '../../../../runs/authors/verification/composite.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
-import { packaged, STRICT_EXAMPLE } from '../../../../runs/inputs/examples.ts';
+import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../../../runs/inputs/examples.ts';
 import { verify } from '../../../../runs/library/verify.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
@@ -43,8 +43,8 @@ async function expectSameViolations(draft: Draft, act: Act, bounds: CompositeBou
 
 test('the report says what was proved and what was searched, and `proofs: false` searches everything', async () => {
   const options = { children: 2, allow: 'child-crash,log-outage', runs: 0 };
-  const withProofs = await verify(STRICT_EXAMPLE, options);
-  const searchAlone = await verify(STRICT_EXAMPLE, { ...options, proofs: false });
+  const withProofs = await verify(STRICT_EXAMPLE_PATH, options);
+  const searchAlone = await verify(STRICT_EXAMPLE_PATH, { ...options, proofs: false });
   expect([withProofs.result.proved, searchAlone.result.proved]).toEqual([PROVABLE, undefined]);
   expect(withProofs.result.properties).toEqual(searchAlone.result.properties);
   expect(withProofs.result.states).toBeLessThan(searchAlone.result.states);
@@ -69,22 +69,22 @@ test.each([...AT_RISK, ...sampleOf(OTHERS, 12)])('$draft.name', async ({ draft, 
   await expectSameViolations(draft, setting.act, setting.bounds);
 });
 
-const EXAMPLES = readdirSync(packaged('examples/drafts')).filter((file) => file.endsWith('.ts'));
+const EXAMPLES = readdirSync(pathInPackage('examples/drafts')).filter((file) => file.endsWith('.ts'));
 
 test.each(sampleOf(EXAMPLES, 9, 2))('%s', async (file) => {
-  const { default: draft } = await import(packaged(`examples/drafts/${file}`));
+  const { default: draft } = await import(pathInPackage(`examples/drafts/${file}`));
   /** The generic engine has no prover, so a short search shows that the option changes nothing there. */
   const limit = draftFrom(file, draft).written?.isOpen === true ? { maxStates: 500 } : {};
   const options = { draft, children: 2, allow: 'log-outage', runs: 0, ...limit };
-  const withProofs = await verify(STRICT_EXAMPLE, options);
-  const searchAlone = await verify(STRICT_EXAMPLE, { ...options, proofs: false });
+  const withProofs = await verify(STRICT_EXAMPLE_PATH, options);
+  const searchAlone = await verify(STRICT_EXAMPLE_PATH, { ...options, proofs: false });
   expect(violationsIn(withProofs.result)).toEqual(violationsIn(searchAlone.result));
 });
 
 test('without a log, closure is claimed only if the coordinator comes back, also after an act by hand', async () => {
   const options = { children: 1, allow: 'coordinator-crash,operator', liveness: true, runs: 0 };
   const closureUnder = async (more: object) => {
-    const { result } = await verify(STRICT_EXAMPLE, {
+    const { result } = await verify(STRICT_EXAMPLE_PATH, {
       draft: 'reference+profile=mitigation_nocdl',
       ...options,
       ...more,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PLAIN } from '../../../../reports/paint.ts';
+import { NO_COLOURS } from '../../../../reports/colours.ts';
 import { verificationText } from '../../../../reports/text/verification.ts';
 import { verificationOfComposite } from '../../../../runs/authors/verification/composite.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
@@ -18,7 +18,7 @@ async function provedOf(draft: string) {
   } as const;
   const setting = { act: plainAct(2), bounds: FAULT_FREE, options };
   const { result } = await verificationOfComposite(draftFrom(draft), setting, UNINTERRUPTED);
-  const isCalledProved = /proved/i.test(verificationText(result, PLAIN, true));
+  const isCalledProved = /proved/i.test(verificationText(result, NO_COLOURS, true));
   return { broken: result.failures.map(({ property }) => property), proved: result.proved, isCalledProved };
 }
 

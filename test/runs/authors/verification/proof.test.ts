@@ -11,13 +11,13 @@ import {
 } from '../../../../extras/own-models/protocol/model/definition.ts';
 import { provableProtocol } from '../../../../extras/own-models/protocol/provable.ts';
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
-import { WrittenTransitions } from '../../../../runs/authors/judge/written-transitions.ts';
+import { EditedTransitionCoverage } from '../../../../runs/authors/judge/written-transitions.ts';
 import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
 import type { ReportedFailure } from '../../../../sims/model-checker/counterexamples/failure.ts';
 import type { ProofSetting } from '../../../../sims/prover/attempt.ts';
 import type { Problem } from '../../../../sims/prover/problem.ts';
-import type { Provable } from '../../../../sims/prover/provable.ts';
+import type { ProverInput } from '../../../../sims/prover/provable.ts';
 import { UNINTERRUPTED } from '../control.ts';
 
 const SIGNATURES: ProtocolDefinition = {
@@ -43,13 +43,13 @@ const PROVABLE = provableProtocol(
 const PROBLEM = PROVABLE.settings[0]?.problems[0] as Problem;
 const EXCLUSIONS = PROBLEM.exclusions ?? [];
 
-const proofOf = (change: Partial<Provable> = {}, runs = 0) =>
+const proofOf = (change: Partial<ProverInput> = {}, runs = 0) =>
   proofOfDraft({ ...PROVABLE, ...change }, { maxViews: 1_000, runs }, UNINTERRUPTED);
 
-const rowOf = async (id: string, change?: Partial<Provable>, runs?: number) =>
+const rowOf = async (id: string, change?: Partial<ProverInput>, runs?: number) =>
   (await proofOf(change, runs)).result.properties.find(({ property }) => property === id);
 
-async function phasesOf(change: Partial<Provable>) {
+async function phasesOf(change: Partial<ProverInput>) {
   const phases: unknown[] = [];
   await proofOfDraft(
     { ...PROVABLE, ...change },
@@ -64,12 +64,12 @@ const about = (name: string, ...ids: readonly string[]): ProofSetting => ({
   problems: [{ ...PROBLEM, exclusions: EXCLUSIONS.filter(({ id }) => ids.includes(id)) }],
 });
 
-const disowning = (id: string): Partial<Provable> => ({
+const disowning = (id: string): Partial<ProverInput> => ({
   unclaimed: (property) => (property.id === id ? 'the draft does not claim it' : null),
 });
 
 /** Seeded runs that report a violation of one property, whether or not there is one. */
-const reporting = (property: string): Partial<Provable> => ({
+const reporting = (property: string): Partial<ProverInput> => ({
   *crossCheck(runs) {
     yield { phase: 'seeded runs', states: runs, waiting: 0, depth: 0, bytes: 0 };
     const refutation = { summary: { property, scenario: 'seeded runs' }, file: { property } };
@@ -220,7 +220,7 @@ describe('the result', () => {
   });
 
   test('It sums up the invariant in alphabetical order, whatever the order in which the views were found.', async () => {
-    const byState: Provable['summarize'] = (moves, view) => [PROVABLE.summarize(moves, view)[1], 'any'];
+    const byState: ProverInput['summarize'] = (moves, view) => [PROVABLE.summarize(moves, view)[1], 'any'];
     expect((await proofOf()).result.invariant).toMatchObject([{ states: ['signed', 'unsigned'] }]);
     expect((await proofOf({ summarize: byState })).result.invariant).toEqual([
       { given: 'signed', states: ['any'] },
@@ -231,7 +231,7 @@ describe('the result', () => {
   test('A written transition that no view has reached is listed, and leaves the property without a proof.', async () => {
     const untaken = { from: 'idle', trigger: 'WAKE', guard: '', to: 'awake', actions: '', rows: [] };
     const change = {
-      written: WrittenTransitions.inFile({ child: [untaken] }),
+      written: EditedTransitionCoverage.inFile({ child: [untaken] }),
       hasChosenFaults: false,
       mayLeaveUntaken: false,
     };

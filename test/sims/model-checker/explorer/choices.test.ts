@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { parseDraft } from '../../../../model/composite/draft.ts';
 import { StepChoices } from '../../../../sims/model-checker/explorer/choices.ts';
-import { allowedFrom } from '../../../../sims/systems/composite/model-checked/allow-option.ts';
+import { parseAllowOption } from '../../../../sims/systems/composite/model-checked/allow-option.ts';
 import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { compositeContext } from '../../../../sims/systems/composite/model-checked/context.ts';
 import { actOf } from '../acts.ts';
 
 function stepChoices(): StepChoices {
   const draft = parseDraft('reference');
-  const allowed = allowedFrom('usual');
+  const allowed = parseAllowOption('usual');
   if (!draft.ok || !allowed.ok) throw new Error('no reference');
   return new StepChoices(compositeContext(draft.value, actOf(2), { ...FAULT_FREE, ...allowed.value }));
 }

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../model/composite/draft.ts';
 import { property } from '../../../../properties/registry.ts';
-import { type Closure, checkingClosure } from '../../../../sims/model-checker/liveness/closure.ts';
+import { type ClosureCheckResult, checkingClosure } from '../../../../sims/model-checker/liveness/closure.ts';
 import type { Fairness } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
@@ -14,7 +14,11 @@ import { actOf } from '../acts.ts';
 const ALL: Fairness = { A5: true, A6: true, A7: true };
 const BOUNDS: CompositeBounds = { ...FAULT_FREE, coordinatorCrashes: 1, lostReplies: 'all' };
 
-function closure(name: string, fairness: Partial<Fairness> = {}, bounds: Partial<CompositeBounds> = {}): Closure {
+function closure(
+  name: string,
+  fairness: Partial<Fairness> = {},
+  bounds: Partial<CompositeBounds> = {},
+): ClosureCheckResult {
   const draft = parseDraft(name);
   if (!draft.ok) throw new Error(`not a draft: ${name}`);
   const slices = checkingClosure(
@@ -29,7 +33,7 @@ function closure(name: string, fairness: Partial<Fairness> = {}, bounds: Partial
   }
 }
 
-const lastOf = ({ lasso }: Closure) => lasso?.stem.steps.map(({ name }) => name) ?? [];
+const lastOf = ({ lasso }: ClosureCheckResult) => lasso?.stem.steps.map(({ name }) => name) ?? [];
 
 describe('the reference draft', () => {
   test.each(

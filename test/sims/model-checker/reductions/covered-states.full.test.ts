@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { MachineRefused } from '../../../../model/machine/table.ts';
-import { propertiesCheckedIn, searchableIn } from '../../../../runs/authors/search/setting.ts';
+import { modelCheckerInputOf, propertiesCheckedIn } from '../../../../runs/authors/search/setting.ts';
 import { InputError } from '../../../../runs/input-error.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { pathToViolation } from '../../../../sims/model-checker/counterexamples/reconstruction.ts';
@@ -21,7 +21,7 @@ const MAX_STATES = sizeOf({ sample: 30_000, whole: 1_000_000 });
 
 /** Returns the states of the two searches. If the plain search does not end, the two are compared as deep as both have come. */
 function expectSameFindings({ draft, setting }: Pick<Mutant, 'draft' | 'setting'>): { plain: number; reduced: number } {
-  const { assembly, nameOf } = searchableIn(draft, setting);
+  const { assembly, nameOf } = modelCheckerInputOf(draft, setting);
   const space = new StateSpace(assembly(propertiesCheckedIn({ ...setting, judgedBy: 'steps' })), {
     deadMessages: true,
   });

@@ -7,7 +7,13 @@ import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { DraftDefinition } from '../../../../model/composite/draft-definition.ts';
 import { MACHINE_BUILDERS } from '../../../../model/composite/machines.ts';
 import * as outputs from '../../../../model/machine/draft-outputs.ts';
-import { type Branch, branchesIn, branchesOf, type NewState, statesIn } from '../../../../model/machine/redraw.ts';
+import {
+  type Branch,
+  branchesIn,
+  branchesOf,
+  type ChartStateConfig,
+  statesWithPathsIn,
+} from '../../../../model/machine/redraw.ts';
 import { type AnyStates, type Edit as ChartEdit, edited } from '../../../drafts/edited.ts';
 
 type Role = 'head' | 'leg' | 'child' | 'log';
@@ -45,7 +51,8 @@ export type Edit =
   | { kind: 'forgetful log'; event: 'COLLECT' | 'CRASH'; read: string; write: string };
 
 const ROOTS: Readonly<Record<Role, string>> = { head: 'head', leg: 'leg', child: 'child', log: 'decision-log' };
-const chartOf = (role: Role): NewState => MACHINE_BUILDERS[role](REFERENCE.rules).machine.config as NewState;
+const chartOf = (role: Role): ChartStateConfig =>
+  MACHINE_BUILDERS[role](REFERENCE.rules).machine.config as ChartStateConfig;
 
 /** States that only other rules or rare acts reach. An edit there would change nothing. */
 const RARE =
@@ -53,8 +60,8 @@ const RARE =
 const RARE_EVENTS =
   /^(ROGUE|OPERATOR|COMPENSATE|ATTEMPT|WRITE|EFFECT|UNDO|TIMER\.provider|FOLD\.(all_cannot|all_settled))/;
 
-function statesOf(role: Role): readonly (readonly [path: string, state: NewState])[] {
-  const all = [...statesIn(chartOf(role))].map(([state, path]) => [path.join('.'), state] as const);
+function statesOf(role: Role): readonly (readonly [path: string, state: ChartStateConfig])[] {
+  const all = [...statesWithPathsIn(chartOf(role))].map(([state, path]) => [path.join('.'), state] as const);
   return all.filter(([path]) => path !== '' && !RARE.test(path));
 }
 

@@ -8,7 +8,7 @@ import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { checkingClosure } from '../../../../sims/model-checker/liveness/closure.ts';
 import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
-import { exploring } from '../../../../sims/model-checker/search/search.ts';
+import { searchingStates } from '../../../../sims/model-checker/search/search.ts';
 import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
@@ -17,7 +17,7 @@ import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import type { CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { STEP_PROPERTIES } from '../../../../sims/systems/composite/model-checked/observer.ts';
 import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { asExploration } from '../../../../sims/systems/composite/model-checked/simulated-run.ts';
+import { simulatedRunForModelChecker } from '../../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { provableComposite } from '../../../../sims/systems/composite/proved/provable.ts';
 import { scenariosWithin } from '../../../../sims/systems/composite/proved/scenarios.ts';
 import { isRequired } from '../../../../sims/systems/composite/required.ts';
@@ -47,7 +47,7 @@ function searched(draft: Draft, act: Act, bounds: CompositeBounds, ids: readonly
   if (safety.length > 0) {
     const rows = new StateSpace(searchable.assembly(safety), { deadMessages: true });
     const { violated, ended } = runToCompletion(
-      exploring(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: MOST_STATES }),
+      searchingStates(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: MOST_STATES }),
     );
     if (ended === 'complete') for (const { id } of safety) verdicts.set(id, 'held');
     for (const { id } of violated) verdicts.set(id, 'violated');
@@ -89,7 +89,7 @@ function opinionsOf(draft: Draft, bounds: CompositeBounds): Opinions {
     const short = shrink(system, { act: plan.act, scenario: scenarioOf(plan, run), tape }, id, false, 200);
     if (short === undefined) throw new Error(`a run violated ${id} once and not again`);
     const trace = traceUntilViolation(short.run, short.violation);
-    const used = asExploration(draft, short.run.act, short.run.scenario, trace);
+    const used = simulatedRunForModelChecker(draft, short.run.act, short.run.scenario, trace);
     const losses = trace.filter((each) => each.type === 'fault' && each.fault === 'message lost').length;
     const unseen = {
       replica: bounds.replica,

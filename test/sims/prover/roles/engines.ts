@@ -6,11 +6,11 @@ import { verifyingGeneric } from '../../../../extras/own-models/engine/verificat
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
-import { judgeBy } from '../../../../runs/authors/judge/judge.ts';
+import { judgeWithOneCheck } from '../../../../runs/authors/judge/judge.ts';
 import { proofCheck } from '../../../../runs/authors/judge/proof-checks.ts';
 import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { eachUpTo } from '../../../../sims/systems/composite/proved/faults.ts';
+import { withEveryBudgetSetTo } from '../../../../sims/systems/composite/proved/faults.ts';
 import { allowing } from '../proofs.ts';
 
 export const CLAIMS: readonly PropertyId[] = ['T1', 'NoSplit', 'NO-TIMEOUT-RELEASE', 'T2'];
@@ -22,12 +22,12 @@ export function boundsOf(faults: string) {
 }
 
 const provableUnder = (draft: Draft, faults: string) =>
-  provableWithRoles(draft, plainAct(1), [eachUpTo(boundsOf(faults), 1)]);
+  provableWithRoles(draft, plainAct(1), [withEveryBudgetSetTo(boundsOf(faults), 1)]);
 
 /** `unblocked` also has the claims that never come up, and `obstacles` has what blocks each of the others. */
 export async function proofOf(draft: Draft, faults: string, claims = CLAIMS) {
   const proof = proofCheck(() => provableUnder(draft, faults), 200_000);
-  const { answers } = await judgeBy(draft, proof, claims, { stop: () => false });
+  const { answers } = await judgeWithOneCheck(draft, proof, claims, { stop: () => false });
   const obstacles = new Map(
     answers.flatMap((answer) =>
       answer.verdict === 'undecided' && answer.why === 'no proof'

@@ -3,16 +3,16 @@ import { expect, test } from 'vitest';
 import { draftForProof } from '../../../../extras/own-models/drafts-with-roles/provable.ts';
 import { systemOfSearch } from '../../../../extras/own-models/drafts-with-roles/searches.ts';
 import { Space } from '../../../../extras/own-models/engine/space.ts';
-import { possibleAt } from '../../../../extras/own-models/engine/walk.ts';
+import { possibleStepsAt } from '../../../../extras/own-models/engine/walk.ts';
 import type { CalledRoles } from '../../../../model/composite/called-roles.ts';
 import { statePathOfKey } from '../../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
-import type { ClosedMachine } from '../../../../model/machine/closed-machine.ts';
+import type { CompleteTable } from '../../../../model/machine/complete-table.ts';
 import { MachineRefused } from '../../../../model/machine/machine-refused.ts';
 import type { Problem } from '../../../../sims/prover/problem.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { eachUpTo } from '../../../../sims/systems/composite/proved/faults.ts';
-import { everyKindOf, problemsOf } from '../../../../sims/systems/composite/proved/problems.ts';
+import { withEveryBudgetSetTo } from '../../../../sims/systems/composite/proved/faults.ts';
+import { actWithEveryKindOfChild, problemsOf } from '../../../../sims/systems/composite/proved/problems.ts';
 import { invariantOf } from '../proofs.ts';
 import { type Choices, draftWith } from './drafts.ts';
 import { boundsOf } from './engines.ts';
@@ -38,7 +38,7 @@ function reached(draft: Draft, faults: string): ReadonlySet<string> {
     if (register?.isUp !== false)
       for (const child of viewsOf('child')) found.add([head?.name, child.name, register?.context.value].join(' / '));
     if (states.size < MOST_STATES)
-      for (const { next } of possibleAt(space, state)) states.getOrInsert(next.join(), next);
+      for (const { next } of possibleStepsAt(space, state)) states.getOrInsert(next.join(), next);
   }
   return found;
 }
@@ -56,8 +56,8 @@ function uncovered(choices: Choices, faults: string, { ofDraft, ofProblem }: Mut
   if (tabled instanceof MachineRefused) throw tabled;
   const [problem] = problemsOf(
     ofDraft?.(tabled) ?? tabled,
-    everyKindOf(plainAct(1)),
-    eachUpTo(boundsOf(faults), 1),
+    actWithEveryKindOfChild(plainAct(1)),
+    withEveryBudgetSetTo(boundsOf(faults), 1),
   ) as [Problem];
   const { moves, views } = invariantOf({ ...(ofProblem?.(problem) ?? problem), claims: [] });
   const { machines, heads, shared, locals } = moves.states;
@@ -105,8 +105,8 @@ test.each<readonly [string, Choices, string]>([
 
 function withoutMessagesToChildren(draft: Tabled): Tabled {
   const written = draft.written ?? expect.unreachable();
-  const child = written.machines.child as ClosedMachine;
-  const rows = child.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => [
+  const child = written.machines.child as CompleteTable;
+  const rows = child.rows.map(([row, next, outputs]): CompleteTable['rows'][number] => [
     row,
     next,
     outputs.filter((output) => output.type !== 'send' || output.to !== 'child'),

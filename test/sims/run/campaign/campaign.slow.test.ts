@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
-import { huntMutant } from '../../../../runs/authors/mutations/single-property.ts';
+import { judgeMutantOnProperty } from '../../../../runs/authors/mutations/single-property.ts';
 import { exitCode } from '../../../../runs/exit-code.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { workerPool } from '../../../../runs/workers/worker-pool.ts';
@@ -78,13 +78,20 @@ describe('a campaign', () => {
 
 describe('hunting a mutant', () => {
   it('says survived where the property was exercised and never violated', async () => {
-    const { result } = await huntMutant(inThisThread(), REFERENCE, REFERENCE, plan, 'T1', 500);
+    const { result } = await judgeMutantOnProperty(inThisThread(), REFERENCE, REFERENCE, plan, 'T1', 500);
     expect(result).toMatchObject({ outcome: 'survived', runs: 500, failure: null, cleanWithoutMutation: false });
   });
 
   it('says not exercised where the property was never even tried', async () => {
     const calm = SCENARIOS.filter((scenario) => scenario.name === 'calm');
-    const { result } = await huntMutant(inThisThread(), REFERENCE, REFERENCE, { ...plan, scenarios: calm }, 'I2', 200);
+    const { result } = await judgeMutantOnProperty(
+      inThisThread(),
+      REFERENCE,
+      REFERENCE,
+      { ...plan, scenarios: calm },
+      'I2',
+      200,
+    );
     expect(result.outcome).toBe('not exercised');
   });
 });

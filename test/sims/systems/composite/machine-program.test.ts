@@ -5,7 +5,7 @@ import { CompiledDraft } from '../../../../sims/composite/compiled-draft.ts';
 test('a program has every row of its table, and reports each step, also of a row that is compiled already', () => {
   const compiled = new CompiledDraft(REFERENCE, []);
   const { child: table, programs } = compiled;
-  const rows = Array.from({ length: table.close() * table.events.length }, (_, row) => row);
+  const rows = Array.from({ length: table.computeAllRows() * table.events.length }, (_, row) => row);
   const reported: number[] = [];
   programs.child.onStep = (row) => reported.push(row);
   const stepped = [...rows, ...rows].map((row) => {

@@ -12,7 +12,7 @@ import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
 import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
-import { FAIR } from '../../../../sims/model-checker/liveness/fairness.ts';
+import { ALL_FAIRNESS_ASSUMPTIONS } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
 import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
@@ -74,7 +74,7 @@ const OPTIONS = {
   mostStates: 100_000,
   mostGraphStates: 100_000,
   mostBytes: 2 ** 30,
-  closure: { kind: 'within the bounds', fairness: FAIR },
+  closure: { kind: 'within the bounds', fairness: ALL_FAIRNESS_ASSUMPTIONS },
   runs: 0,
   oneKindAtATime: false,
 } as const;

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { type DelegationDraft, GATE_FAMILY } from '../../../../model/delegation/draft.ts';
 import { DELEGATION_MUTATIONS, type Example } from '../../../../model/delegation/mutations.ts';
-import { eventWords } from '../../../../properties/event-words.ts';
+import { phraseOfObservation } from '../../../../properties/event-words.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../../properties/registry.ts';
 import { runWithChoices, type SimulatedRunRecord } from '../../../../sims/run/run.ts';
@@ -47,7 +47,7 @@ function besideTwin({ violated, system, delegation }: Seen, property: PropertyId
 const fallenIn = ({ violations }: SimulatedRunRecord): readonly PropertyId[] =>
   violations.map(({ property }) => property);
 const told = ({ trace }: SimulatedRunRecord): readonly string[] =>
-  trace.map((observation) => `${observation.party} ${eventWords(observation)}`);
+  trace.map((observation) => `${observation.party} ${phraseOfObservation(observation)}`);
 
 describe.each(DELEGATION_MUTATIONS)('$id: $title', ({ id, example, taskClass, setting, caughtBy }) => {
   it('falls to all that must notice it, and its schedule holds with the rule back in place', () => {

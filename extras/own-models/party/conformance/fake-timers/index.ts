@@ -2,11 +2,11 @@
  * `composite-finality/fake-timers`: makes a party for `finality test party` of code that uses `setTimeout`, the clock and promises,
  * such as a library from npm. Import it before that code, which may keep `setTimeout` in a variable when it is loaded.
  *
- * `routeClocks` makes the global timer functions use the fake clock of the party whose code is running. A `Seat` has a party's id, role and input,
+ * `installClockRouters` makes the global timer functions use the fake clock of the party whose code is running. A `Seat` has a party's id, role and input,
  * and the ids of all parties.
  */
 
-import { routeClocks } from '../../../../../conformance/io/clock-routing.ts';
+import { installClockRouters } from '../../../../../conformance/io/clock-routing.ts';
 import type { TargetHost } from '../../../../../conformance/kit/contract/target-host.ts';
 import type { PartyEvent } from '../../../../../model/system/model.ts';
 import type { Seat } from '../../model-party.ts';
@@ -48,7 +48,7 @@ const FIRST_TIME = Date.UTC(2030, 0, 1);
 /** The key on the disk under which the time outlives a crash. */
 const SAVED_TIME = 'composite-finality/fake-timers';
 
-routeClocks();
+installClockRouters();
 
 /** `create` is called for each start and restart, and may be async. Timers that it starts count for that first step. */
 export function withFakeTimers(

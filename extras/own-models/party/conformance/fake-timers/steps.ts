@@ -6,7 +6,7 @@
  * module's realm.
  */
 import { within, yieldToEventLoop } from '../../../../../conformance/io/clock.ts';
-import { onClock, routeClocks } from '../../../../../conformance/io/clock-routing.ts';
+import { installClockRouters, runOnClock } from '../../../../../conformance/io/clock-routing.ts';
 import { cloneInOurRealm } from '../../../../../conformance/io/realms.ts';
 import type { PartyEvent } from '../../../../../model/system/model.ts';
 import type { PartyReaction } from '../objects.ts';
@@ -47,10 +47,10 @@ export class PartyStepRunner {
     this.waits = true;
   }
 
-  /** Runs code of the party on its fake clock. `routeClocks` makes the global timer functions use that clock. */
+  /** Runs code of the party on its fake clock. `installClockRouters` makes the global timer functions use that clock. */
   run<Result>(code: () => Result): Result {
-    routeClocks();
-    return onClock(this.timers.clock, code);
+    installClockRouters();
+    return runOnClock(this.timers.clock, code);
   }
 
   /** `create` may await real I/O and `setImmediate`. It cannot await a timer, since the harness fires none before the first step. */

@@ -4,7 +4,7 @@
  */
 
 import { type CreateTarget, Refusal } from '../../../../../conformance/harness/process/targets/in-process.ts';
-import { cloned } from '../../../../../conformance/io/cloned.ts';
+import { clonedThroughJson } from '../../../../../conformance/io/cloned.ts';
 import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
 import { type Answer, type Composite, Coordinator, type Join, logOver } from '../../../coordinator/index.ts';
 
@@ -25,8 +25,8 @@ export const referenceCoordinator =
         compensates: true,
         clock: { now: () => now, until: (time) => new Promise((fire) => timers.set(fire, time)) },
         store: {
-          all: () => cloned([...host.disk]) as [string, Join][],
-          save: (key, join) => host.disk.set(key, cloned(join)),
+          all: () => clonedThroughJson([...host.disk]) as [string, Join][],
+          save: (key, join) => host.disk.set(key, clonedThroughJson(join)),
         },
       }),
     );

@@ -43,7 +43,7 @@ export const COORDINATOR: Writer = { name: 'coordinator', role: 'coordinator' };
 const NEW_CHILD: Writer = { name: 'child-late', role: 'child' };
 
 /** Returns `count` parties, coordinators and children in turn. */
-export const parties = (count: number): readonly Writer[] =>
+export const coordinatorsAndChildren = (count: number): readonly Writer[] =>
   Array.from({ length: count }, (_, index) =>
     index === 0
       ? COORDINATOR
@@ -77,7 +77,7 @@ export class LogCaseContext {
    * Adds the final state of each register to the history, as each party sees it. The first writer is a child that has not asked before, so a log that has
    * forgotten a decision lets it win. Reads lie between writes, because a write shows what the register holds even where a read may be stale.
    */
-  async settle(who: readonly Writer[], registers: readonly Register[]): Promise<void> {
+  async recordFinalState(who: readonly Writer[], registers: readonly Register[]): Promise<void> {
     for (const register of registers) {
       await this.write([NEW_CHILD], register);
       await this.write(who, register);
@@ -87,8 +87,8 @@ export class LogCaseContext {
   }
 
   /** Checks the history for A1, A2, A3 and LIN, for refusals without a value, and for errors without a fault. It returns the violations. */
-  judge(): readonly LogViolation[] {
-    const { history, recorder, learnedAt, errors } = this.trial;
+  checkHistory(): readonly LogViolation[] {
+    const { history, recorder, responseIndexOf: learnedAt, errors } = this.trial;
     const violations = judgeHistory(history);
     for (const { property, register, shownBy } of violations) {
       const [composite = ''] = register.split('\n');

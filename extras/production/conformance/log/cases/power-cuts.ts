@@ -7,7 +7,7 @@ import { SYNC_FAULTS, type SyncFault } from '../../../../../conformance/harness/
 import { NotJudged } from '../../../../../conformance/io/could-not-run.ts';
 import type { Register } from '../../../../../conformance/kit/contract/decision-log.ts';
 import type { LogTrial } from '../trial.ts';
-import { COORDINATOR, type LogCaseContext, parties } from './context.ts';
+import { COORDINATOR, coordinatorsAndChildren, type LogCaseContext } from './context.ts';
 
 /** SQLite with a rollback journal makes the most syncs for one write. */
 const SYNCS_OF_A_WRITE = 5;
@@ -32,13 +32,13 @@ export async function cutAtSyncs(context: LogCaseContext, cuts: readonly Planned
   if (power === undefined) throw new NotJudged('it needs --power-loss');
   const registers: Register[] = [];
   const write = async (): Promise<void> => {
-    const register = trial.register();
+    const register = trial.newRegister();
     registers.push(register);
     await trial.write(COORDINATOR, register, 'COMMIT');
   };
   for (const { nth, fault, seed } of cuts) {
     await write();
-    await trial.duringTrouble(async () => {
+    await trial.duringFault(async () => {
       const held = power.holdAtSync(trial.storeFolder, nth, fault, seed);
       const written = write();
       await Promise.race([held, written]);
@@ -47,5 +47,5 @@ export async function cutAtSyncs(context: LogCaseContext, cuts: readonly Planned
     });
     for (const register of registers.slice(-2)) await trial.read({ name: 'child-1', role: 'child' }, register);
   }
-  await context.settle(parties(3), registers);
+  await context.recordFinalState(coordinatorsAndChildren(3), registers);
 }

@@ -5,7 +5,7 @@
 
 import { sleep } from '../../../../../conformance/io/clock.ts';
 import type { Register } from '../../../../../conformance/kit/contract/decision-log.ts';
-import { COORDINATOR, HISTORY_CLAUSES, type LogCase, parties } from './context.ts';
+import { COORDINATOR, coordinatorsAndChildren, HISTORY_CLAUSES, type LogCase } from './context.ts';
 
 const CHILD = { name: 'child-1', role: 'child' } as const;
 /** The suite does not wait for a decision that is kept longer. */
@@ -33,10 +33,10 @@ export const REGISTER_CASES: readonly LogCase[] = [
     hint: 'make id and digest together the key, and compare bytes: a binary collation, and a column that is wide enough',
     async run(context) {
       const { trial } = context;
-      const first = trial.register();
+      const first = trial.newRegister();
       await trial.write(COORDINATOR, first, 'COMMIT');
       for (const [what, variant] of Object.entries(similarNames(first))) {
-        const other = trial.register(variant);
+        const other = trial.newRegister(variant);
         const { answer } = await trial.read(CHILD, other);
         const written = answer === 'EMPTY' ? await trial.write(CHILD, other, 'ABORT') : answer;
         const saw = written === 'won' ? 'has a register of its own' : `is answered ${written} before anybody wrote it`;
@@ -53,7 +53,7 @@ export const REGISTER_CASES: readonly LogCase[] = [
       capabilities.checksWriters === true ? null : 'it does not claim checksWriters: any party may write both',
     async run(context) {
       const { trial } = context;
-      const register = trial.register();
+      const register = trial.newRegister();
       const written = await trial.write(CHILD, register, 'COMMIT');
       const { answer } = await trial.read(COORDINATOR, register);
       const isRefused = written === 'failed' && answer === 'EMPTY';
@@ -73,7 +73,7 @@ export const REGISTER_CASES: readonly LogCase[] = [
     hint: 'store the writer beside the decision, and return it with every read',
     async run(context) {
       const { trial } = context;
-      const register = trial.register();
+      const register = trial.newRegister();
       await trial.write(CHILD, register, 'ABORT');
       await trial.write(COORDINATOR, register, 'COMMIT');
       const { writer } = await trial.read(COORDINATOR, register);
@@ -93,7 +93,7 @@ export const REGISTER_CASES: readonly LogCase[] = [
       capabilities.retires === true ? null : 'it does not claim retires: it keeps everything',
     async run(context) {
       const { trial } = context;
-      const register = trial.register();
+      const register = trial.newRegister();
       await trial.write(COORDINATOR, register, 'COMMIT');
       await trial.ask('log.retire', register);
       const { answer } = await trial.read(CHILD, register);
@@ -111,13 +111,13 @@ export const REGISTER_CASES: readonly LogCase[] = [
     async run(context) {
       const { trial } = context;
       const { keepsMs = 0 } = trial.capabilities;
-      const register = trial.register();
+      const register = trial.newRegister();
       await trial.write(COORDINATOR, register, 'COMMIT');
       context.check('CONTRACT-RETENTION', false, `it forgets a decision ${keepsMs} ms after it was made`);
       if (keepsMs > LONGEST_WAIT_MS) return;
       await sleep(keepsMs + EXPIRY_MS);
-      await context.settle(parties(3), [register]);
-      context.judge();
+      await context.recordFinalState(coordinatorsAndChildren(3), [register]);
+      context.checkHistory();
     },
   },
 ];

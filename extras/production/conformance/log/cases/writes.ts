@@ -3,7 +3,7 @@
  * write ABORT. `context.recordFinalState` reads and writes each register once more, and `context.checkHistory` checks the whole history.
  */
 import type { Decision } from '../../../../../model/names.ts';
-import { COORDINATOR, HISTORY_CLAUSES, type LogCase, parties } from './context.ts';
+import { COORDINATOR, coordinatorsAndChildren, HISTORY_CLAUSES, type LogCase } from './context.ts';
 
 const CHILD = { name: 'child-1', role: 'child' } as const;
 const WRITERS = 24;
@@ -24,7 +24,7 @@ export const WRITE_CASES: readonly LogCase[] = [
         [COORDINATOR, 'COMMIT'],
         [CHILD, 'ABORT'],
       ] as const) {
-        const register = trial.register();
+        const register = trial.newRegister();
         const { answer: before } = await trial.read(COORDINATOR, register);
         context.check('CEF-LOG-01', before === 'EMPTY', `a register that was never written is read as ${before}`);
         const written = await trial.write(first, register, value);
@@ -34,9 +34,9 @@ export const WRITE_CASES: readonly LogCase[] = [
           [{ name: 'coordinator-2', role: 'coordinator' }, 'COMMIT'],
         ] as const)
           await trial.write(who, register, again satisfies Decision);
-        await context.settle(parties(3), [register]);
+        await context.recordFinalState(coordinatorsAndChildren(3), [register]);
       }
-      context.judge();
+      context.checkHistory();
       if (trial.errors.length === 0) context.check('CONTRACT-ANSWERS', true, 'every call was answered');
     },
   },
@@ -46,12 +46,12 @@ export const WRITE_CASES: readonly LogCase[] = [
     clauses: HISTORY_CLAUSES,
     hint: HINT_ATOMIC,
     async run(context) {
-      const who = parties(WRITERS);
-      const registers = Array.from({ length: RACES }, () => context.trial.register());
+      const who = coordinatorsAndChildren(WRITERS);
+      const registers = Array.from({ length: RACES }, () => context.trial.newRegister());
       for (const register of registers)
         await Promise.all([context.write(who, register), context.read(who.slice(0, 6), register)]);
-      await context.settle(parties(3), registers);
-      context.judge();
+      await context.recordFinalState(coordinatorsAndChildren(3), registers);
+      context.checkHistory();
     },
   },
   {
@@ -60,8 +60,8 @@ export const WRITE_CASES: readonly LogCase[] = [
     clauses: HISTORY_CLAUSES,
     hint: 'read where the writes are decided: a replica, a cache or an old snapshot may say EMPTY after the decision',
     async run(context) {
-      const readers = parties(6);
-      const registers = Array.from({ length: 6 }, () => context.trial.register());
+      const readers = coordinatorsAndChildren(6);
+      const registers = Array.from({ length: 6 }, () => context.trial.newRegister());
       for (const register of registers) {
         await Promise.all([
           ...readers.map(async (each) => {
@@ -71,8 +71,8 @@ export const WRITE_CASES: readonly LogCase[] = [
         ]);
         for (const each of readers) await context.trial.read(each, register);
       }
-      await context.settle(parties(3), registers);
-      context.judge();
+      await context.recordFinalState(coordinatorsAndChildren(3), registers);
+      context.checkHistory();
     },
   },
 ];

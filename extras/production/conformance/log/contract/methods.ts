@@ -5,7 +5,7 @@
 
 import * as z from 'zod';
 import { VERSION_OFFER } from '../../../../../conformance/kit/contract/contract.ts';
-import { code } from '../../../../../conformance/kit/contract/names.ts';
+import { shortCodeSchema } from '../../../../../conformance/kit/contract/names.ts';
 import { idSchema, nameSchema } from '../../../../../model/composite/handle-format.ts';
 
 const object = z.looseObject;
@@ -55,7 +55,7 @@ export const LOG_METHODS = {
     }),
     result: object({
       protocolVersion: z.string(),
-      log: object({ name: code, version: code, vendor: code.optional() }),
+      log: object({ name: shortCodeSchema, version: shortCodeSchema, vendor: shortCodeSchema.optional() }),
       logId: idSchema,
       capabilities: logCapabilitiesSchema,
     }),

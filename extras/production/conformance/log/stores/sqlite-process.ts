@@ -9,13 +9,13 @@ import { createInterface } from 'node:readline';
 import { Refusal } from '../../../../../conformance/harness/process/targets/in-process.ts';
 import type { RpcError } from '../../../../../conformance/kit/contract/errors.ts';
 import { openSqlite } from '../../../log/sqlite.ts';
-import { LogObject } from '../log-target.ts';
+import { DecisionLogAdapter } from '../log-target.ts';
 
 const [, , folder = '', mistake] = process.argv;
 /** The name of the database is the same after a crash, and differs from case to case. */
 const name = hash('sha256', process.env.FINALITY_DATA_DIR ?? '').slice(0, 12);
 
-const log = new LogObject(async () => {
+const log = new DecisionLogAdapter(async () => {
   const opened = await openSqlite(join(folder, `${name}.db`), mistake);
   return { log: opened, name: 'SQLite', version: opened.version, keepsInFolder: true };
 });

@@ -2,11 +2,11 @@
  * Builds the target for `sqlite:FILE`: sqlite-process.ts as a child process, which is killed like any other. FILE is never opened, because it may hold the
  * user's data. It only names the disk, on which a temporary folder is made beside it.
  *
- * `refused` and `parsed` build a usage error and a success. `ownProgram` gives the command that runs a program of this package.
+ * `refused` and `parsed` build a usage error and a success. `commandOfPackageProgram` gives the command that runs a program of this package.
  */
 import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { ownProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
+import { commandOfPackageProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
 import { stdioTarget } from '../../../../../conformance/harness/process/targets/stdio.ts';
 import type { Target } from '../../../../../conformance/harness/process/targets/target.ts';
 import { CouldNotRun } from '../../../../../conformance/io/could-not-run.ts';
@@ -35,7 +35,7 @@ export function sqliteTarget(name: string, file: string, mistake: string | undef
   const targetIn = (folder: string): Target => {
     const args = [folder, ...(mistake === undefined ? [] : [mistake])];
     return stdioTarget(
-      ownProgram('extras/production/conformance/log/stores/sqlite-process.ts', 'sqlite-process', args),
+      commandOfPackageProgram('extras/production/conformance/log/stores/sqlite-process.ts', 'sqlite-process', args),
     );
   };
   const make = () => {

@@ -17,7 +17,7 @@ import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
 import { CannotConnect, Connector } from '../../../log/connector.ts';
 import { STORES } from '../../../log/index.ts';
 import { messageOf, type Store } from '../../../log/store.ts';
-import { readStatedTls, readTls, tlsText } from '../../../log/tls.ts';
+import { readTls, readTlsExplicitIfRemote, tlsText } from '../../../log/tls.ts';
 import { readUrl } from '../../../log/url.ts';
 import { TcpProxy } from '../../tcp-proxy.ts';
 import { type DescribedLog, logTarget } from '../log-target.ts';
@@ -48,7 +48,7 @@ export function storeTarget(name: string, commands: HttpCommands): Parsed<Target
   if (!url.ok) return url;
   /** A token may stand in the place of the user, and a client may take a password from a variable or a file. */
   const mayLogIn = url.value.user !== '' || url.value.password !== '' || store.variables !== undefined;
-  const transports = (mayLogIn && commands.start === undefined ? readStatedTls : readTls)(
+  const transports = (mayLogIn && commands.start === undefined ? readTlsExplicitIfRemote : readTls)(
     url.value,
     store,
     process.env,

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { type CreateTarget, ObjectIncarnation } from '../../../../../conformance/harness/process/targets/in-process.ts';
+import {
+  type CreateTarget,
+  InProcessIncarnation,
+} from '../../../../../conformance/harness/process/targets/in-process.ts';
 import { Peer } from '../../../../../conformance/harness/process/wire/peer.ts';
 
 /** The reply of an object that answers only after so many calls of its own, which it makes without a pause. */
@@ -10,7 +13,7 @@ async function replyAfter(calls: number, responseTimeoutMs: number) {
       return { calls };
     },
   });
-  const incarnation = new ObjectIncarnation(create, 'memory', new Map());
+  const incarnation = new InProcessIncarnation(create, 'memory', new Map());
   const peer = new Peer((listener) => incarnation.connect(listener), {
     serve: () => ({ kind: 'result', result: {} }),
     onNotification: () => {},

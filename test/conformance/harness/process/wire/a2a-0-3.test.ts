@@ -12,7 +12,7 @@ import { expect, it } from 'vitest';
 import {
   cardFor03,
   EXTENSIONS_HEADER_03,
-  meantBy03,
+  methodOfVersion1For,
   requestIn03,
   responseFrom03,
   responseIn03,
@@ -95,7 +95,7 @@ it('a client on the SDK reads our card as one of 0.3, and our answers to it', as
     asked.push([method, request.headers[EXTENSIONS_HEADER_03]]);
     return response
       .setHeader('content-type', 'application/json')
-      .end(JSON.stringify(responseIn03({ jsonrpc: '2.0', id, ...ANSWERS[meantBy03(method) ?? ''] })));
+      .end(JSON.stringify(responseIn03({ jsonrpc: '2.0', id, ...ANSWERS[methodOfVersion1For(method) ?? ''] })));
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const legacyCompat = { enabled: true };

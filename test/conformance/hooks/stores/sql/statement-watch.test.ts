@@ -16,7 +16,7 @@ test.each([
   ["XA COMMIT 'order-1' ONE PHASE", true, undefined],
 ])('%s, with an open transaction: %s, has this place in a transaction: %s', async (text, isInTransaction, place) => {
   const watch = new StatementWatch({ kind: 'postgres' });
-  const { onStatement: deal } = watch.follow(new Socket(), new Socket(), () => {});
+  const { onStatement: deal } = watch.watchConnection(new Socket(), new Socket(), () => {});
   const send = async () => ({ kind: 'other', text: '' }) as const;
   const steps = await watch.barrier.stepsDuring(async () => deal({ text, isInTransaction, send } as never));
   expect(steps.map(({ inTransaction }) => inTransaction)).toEqual([place]);

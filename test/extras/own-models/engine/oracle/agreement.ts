@@ -5,7 +5,7 @@ import { CompiledModel } from '../../../../../extras/own-models/engine/compiled.
 import { Space } from '../../../../../extras/own-models/engine/space.ts';
 import type { GenericStep } from '../../../../../extras/own-models/engine/steps.ts';
 import { NO_MONITORS } from '../../../../../extras/own-models/engine/system.ts';
-import { possibleAt, Walk } from '../../../../../extras/own-models/engine/walk.ts';
+import { possibleStepsAt, Walk } from '../../../../../extras/own-models/engine/walk.ts';
 import { readSystem, systemModel } from '../../../../../extras/own-models/system/system-model.ts';
 import { OrderMatters } from '../../../../../model/system/model.ts';
 import { orThrow } from '../../../../../runs/input-error.ts';
@@ -45,7 +45,7 @@ async function follows(space: Space, actors: Actors, choices: readonly number[])
     const next = possible[choice % (possible.length + 1)];
     if (next === undefined) while (actors.tick() && actors.clock.now() % 3 !== 0);
     else {
-      const ours = possibleAt(space, walk.state).find(({ step }) => nameOf(space, step) === next.name);
+      const ours = possibleStepsAt(space, walk.state).find(({ step }) => nameOf(space, step) === next.name);
       if (ours === undefined) throw new Error(`the engine lacks the step ${next.name}`);
       walk.take(ours.step);
       await actors.take(next);
@@ -56,7 +56,7 @@ async function follows(space: Space, actors: Actors, choices: readonly number[])
 async function plays(space: Space, actors: Actors, choices: readonly number[]): Promise<void> {
   const walk = new Walk(space);
   const taken = choices.flatMap((choice) => {
-    const possible = possibleAt(space, walk.state);
+    const possible = possibleStepsAt(space, walk.state);
     const step = possible[choice % possible.length]?.step;
     if (step === undefined) return [];
     walk.take(step);

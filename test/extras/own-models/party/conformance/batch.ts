@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url';
 import threePhase from '../../../../../examples/systems/three-phase.ts';
 import type { PartyTest } from '../../../../../extras/own-models/party/stimulus.ts';
 import { defineSystem, type PartyOptions } from '../../../../../index.ts';
-import { quoted } from '../../../../../reports/index.ts';
+import { shellQuoted } from '../../../../../reports/index.ts';
 import { DEFAULT_RUNS } from '../../../../../runs/extras/own-models/party.ts';
-import { systemGiven, testedRoleOf } from '../../../../../runs/extras/own-models/tested-role.ts';
+import { loadSystemOfOptions, testedRoleOf } from '../../../../../runs/extras/own-models/tested-role.ts';
 
 export interface Program {
   readonly program: string;
@@ -52,9 +52,9 @@ export function buildGoPrograms(binaryFolder: string): void {
 }
 
 export function targetOf({ program }: Program, binaryFolder: string): string {
-  if (program.startsWith('go/')) return `stdio:${quoted(join(binaryFolder, basename(program)))}`;
-  const interpreter = program.startsWith('python/') ? 'python3 -B' : quoted(process.execPath);
-  return `stdio:${interpreter} ${quoted(join(BATCH, program))}`;
+  if (program.startsWith('go/')) return `stdio:${shellQuoted(join(binaryFolder, basename(program)))}`;
+  const interpreter = program.startsWith('python/') ? 'python3 -B' : shellQuoted(process.execPath);
+  return `stdio:${interpreter} ${shellQuoted(join(BATCH, program))}`;
 }
 
 /** The system and the role for which the program was written. */
@@ -69,7 +69,7 @@ export async function modelThatReachesFault(program: Program): Promise<PartyOpti
 
 /** The tests of a default run, by their case. */
 export function planOf(model: PartyOptions): Readonly<Record<string, readonly PartyTest[]>> {
-  const role = testedRoleOf(systemGiven(model), model.as);
+  const role = testedRoleOf(loadSystemOfOptions(model), model.as);
   return {
     transitions: role.suite.covering.map((path) => role.testOf(path)),
     'seeded-paths': role.suite.seeded(DEFAULT_RUNS).map((path) => role.testOf(path)),

@@ -2,7 +2,7 @@
 import { setInterval as every, scheduler, setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { describe, expect, test, vi } from 'vitest';
-import { onClock } from '../../../../../conformance/io/clock-routing.ts';
+import { runOnClock } from '../../../../../conformance/io/clock-routing.ts';
 import debounce from '../../../../../examples/parties/debounce.ts';
 import { createParty as createEditor } from '../../../../../examples/parties/editor.ts';
 import order from '../../../../../examples/parties/order.ts';
@@ -122,7 +122,7 @@ describe('timers', () => {
   test('a real one can be cleared on the clock of a party', async () => {
     const fired = vi.fn();
     const real = setTimeout(fired, 20);
-    onClock(new PartyTimers(0, ({ ms }) => ms).clock, () => clearTimeout(real));
+    runOnClock(new PartyTimers(0, ({ ms }) => ms).clock, () => clearTimeout(real));
     await sleep(40);
     expect(fired).not.toHaveBeenCalled();
   });

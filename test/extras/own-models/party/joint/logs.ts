@@ -79,8 +79,8 @@ export function verdictsOn(system: object, logs: Logs, isComplete: boolean): Rec
   const check = new LogCheck(system as SystemDefinition);
   for (const value of Object.values(logs).flat())
     check.read({ ok: true, line: check.lines + 1, value: value as never });
-  if (check.failure !== undefined || check.gap !== undefined)
-    throw new Error(JSON.stringify(check.failure ?? check.gap));
+  if (check.failure !== undefined || check.whyLinesWereSkipped !== undefined)
+    throw new Error(JSON.stringify(check.failure ?? check.whyLinesWereSkipped));
   const { messages, claims, warnings } = jointVerdicts(check.system, check.histories, isComplete);
   const ofClaims = [...claims].map(([{ id }, { verdict }]) => [id, verdict]);
   return { messages: warnings.length > 0 ? 'misdelivered' : messages.verdict, ...Object.fromEntries(ofClaims) };

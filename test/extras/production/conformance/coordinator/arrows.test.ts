@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { mainEvents } from '../../../../../properties/results/timeline-steps.ts';
 import { layoutOf } from '../../../../../reports/html/figure/layout.ts';
-import { momentAfter } from '../../../../../reports/html/figure/moment.ts';
+import { stateAfterEvent } from '../../../../../reports/html/figure/moment.ts';
 import { runConformance } from '../../../../../runs/library/conformance.ts';
 
 async function arrowsOf(mutant: string, id: string): Promise<readonly string[]> {
@@ -54,7 +54,7 @@ test('a reversed child is not shown as posted, and the one that lacks its refund
     cases: ['split-is-compensated'],
   });
   const timeline = result.cases[0]?.timeline ?? expect.fail('there is no timeline');
-  const { states } = momentAfter(timeline, timeline.events.length);
+  const { states } = stateAfterEvent(timeline, timeline.events.length);
   const stateOf = (child: string) => states[timeline.parties.findIndex(({ name }) => name === child)];
   expect([stateOf('child-1'), stateOf('child-3')]).toEqual(['REVERSED', 'POSTED']);
   expect(text.replace(/\s+/g, ' ')).toContain('child-1: reversed, child-2: unable, child-3: posted and not reversed');

@@ -2,16 +2,16 @@
 import type { EventObject } from 'xstate';
 import type { CreateTarget } from '../../../../../conformance/harness/process/targets/in-process.ts';
 import type { Answer, Child, Composite } from '../../../../../extras/production/coordinator/ports.ts';
-import { foldHolds, foldsOf } from '../../../../../model/composite/coordinator.ts';
+import { builtInFoldsOf, foldHolds } from '../../../../../model/composite/coordinator.ts';
 import { REFERENCE } from '../../../../../model/composite/draft.ts';
 import { headMachine } from '../../../../../model/composite/variants/head.ts';
 import { legMachine } from '../../../../../model/composite/variants/leg.ts';
-import { placeOfKey } from '../../../../../model/machine/statechart.ts';
+import { dottedPathOfStateKey } from '../../../../../model/machine/statechart.ts';
 import { MachineTable } from '../../../../../model/machine/table.ts';
 import {
-  addresseesOf,
+  type ChildGroup,
   type CompositeMessage,
-  type Group,
+  childGroupsOfOrder,
   type LogAccess,
   type Output,
 } from '../../../../../model/outputs.ts';
@@ -23,13 +23,13 @@ export const CHARTS = (['strict', 'mitigation_cdl'] as const).map((profile) => {
   return {
     head: new MachineTable(headMachine(rules)),
     leg: new MachineTable(legMachine(rules)),
-    folds: foldsOf(rules),
+    folds: builtInFoldsOf(rules),
   };
 });
 
 /** States that differ only in their context or in the code of a refusal count as one. */
 export const placeOf = ({ role, keys }: MachineTable, state: number): string =>
-  `${role.replace('coordinator-', '')} ${placeOfKey(keys[state] ?? '').replace(/^REFUSED.*/, 'REFUSED')}`;
+  `${role.replace('coordinator-', '')} ${dottedPathOfStateKey(keys[state] ?? '').replace(/^REFUSED.*/, 'REFUSED')}`;
 
 export interface Passed {
   readonly states: Set<string>;
@@ -52,7 +52,7 @@ interface Join {
   outcome: object;
 }
 
-const groupOf = ({ child }: Actor): Group =>
+const groupOf = ({ child }: Actor): ChildGroup =>
   child?.prepare ? 'preparing' : child?.required ? 'unprepared' : 'optional';
 
 /** It takes one composite. The states of the machines stay on the disk, because the event CRASH says what is lost. */
@@ -82,7 +82,7 @@ export const chartCoordinator =
     function hear<Event extends EventObject>(actor: Actor, event: Event): void {
       step(actor, event);
       for (let isMoving = true; isMoving;) {
-        const tags = (group: Group) =>
+        const tags = (group: ChildGroup) =>
           join.legs
             .filter((leg) => groupOf(leg) === group)
             .map(({ table, state }) => table.tags[state] ?? new Set<string>());
@@ -96,7 +96,7 @@ export const chartCoordinator =
         timers.set(output.timer, output.timer === 'deadline' ? join.given.deadlineAt : now + RETRY_MS);
       else if (output.type === 'disarm') timers.delete(output.timer);
       else if (output.type === 'tell') {
-        const addressed = join.legs.filter((leg) => addresseesOf(output.order).includes(groupOf(leg)));
+        const addressed = join.legs.filter((leg) => childGroupsOfOrder(output.order).includes(groupOf(leg)));
         for (const leg of addressed) step(leg, { type: output.order });
       } else if (output.type === 'call') void replyTo(output.access).then((type) => hear(actor, { type }));
       else if (output.type === 'send') void send(actor, output.message);

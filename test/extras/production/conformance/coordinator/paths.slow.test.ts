@@ -32,7 +32,7 @@ fullTest('the stored paths are those that the search derives', async () => {
 test('the paths leave out only what the contract has no way to', () => {
   const [states, events] = [new Set<string>(), new Set<string>()];
   for (const table of CHARTS.flatMap(({ head, leg }) => [head, leg]))
-    for (const [row, next] of table.closed().rows) {
+    for (const [row, next] of table.toCompleteTable().rows) {
       const [from, to] = [Math.floor(row / table.events.length), next].map((state) => placeOf(table, state));
       states.add(to ?? '');
       const event = table.events[row % table.events.length]?.type ?? '';

@@ -12,7 +12,7 @@ import { COORDINATOR } from '../../../../../extras/production/conformance/coordi
 import { COORDINATOR_RULES } from '../../../../../model/composite/coordinator-rules.ts';
 import { mutation, mutationsOf } from '../../../../../model/composite/mutations.ts';
 import { CLAUSES } from '../../../../../model/registry/index.ts';
-import { AT_A_COORDINATOR, type ClauseCatch } from '../../../../../scripts/coordinator-coverage.ts';
+import { type ClauseCatch, COORDINATOR_CLAUSE_CATCHES } from '../../../../../scripts/coordinator-coverage.ts';
 import { byLevel, fullRows, unlessCostly } from '../../../../level.ts';
 import { IS_SEARCH, sampleOf } from '../../../../search.ts';
 import { REASON_OF } from './reasons.ts';
@@ -88,7 +88,7 @@ const BY_CLAUSE = ['acceptsAnyProfile', 'showsActs'];
 const FAULTY = Object.entries(MUTANTS).flatMap(([name, { isRight }]) => (isRight ? [] : name));
 const twinOf = (name: string) => /^((?:M|AC)-\w+):/.exec(MUTANTS[name as keyof typeof MUTANTS].does)?.[1];
 const BREACHES = [
-  ...Object.entries(AT_A_COORDINATOR).flatMap(([id, row]): ClauseCatch[] =>
+  ...Object.entries(COORDINATOR_CLAUSE_CATCHES).flatMap(([id, row]): ClauseCatch[] =>
     typeof row === 'string' ? [] : [[row[0], row[1], row[2] ?? id]],
   ),
   ...OTHERS,
@@ -96,7 +96,7 @@ const BREACHES = [
 
 test('the table has every clause of its groups, and every mutant is played', () => {
   const ids = CLAUSES.map(({ id }) => id).filter((id) => /^CEF-(COO|CMP|JOIN|COD|SEC)-/.test(id));
-  expect(Object.keys(AT_A_COORDINATOR)).toEqual(ids);
+  expect(Object.keys(COORDINATOR_CLAUSE_CATCHES)).toEqual(ids);
   expect(new Set(BREACHES.map(([name]) => name))).toEqual(new Set(FAULTY));
 });
 

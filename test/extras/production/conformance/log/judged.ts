@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HttpCommands } from '../../../../../conformance/harness/process/targets/http.ts';
-import { examine } from '../../../../../conformance/harness/runner/doctor.ts';
+import { runCheckup } from '../../../../../conformance/harness/runner/doctor.ts';
 import { targetNamed } from '../../../../../conformance/harness/runner/named-target.ts';
 import { runSuite } from '../../../../../conformance/harness/runner/suite.ts';
 import { LOG } from '../../../../../extras/production/conformance/log/role.ts';
@@ -49,7 +49,7 @@ export async function examined(url: string): Promise<Readonly<Record<string, str
   if (!target.ok) throw new Error(target.problems.map(({ reason }) => reason).join());
   const options = { target: target.value, version: 'test', responseTimeoutMs: 20_000, dataDir: tmpdir() };
   try {
-    const { steps } = await examine(LOG.checkup(options), options);
+    const { steps } = await runCheckup(LOG.checkup(options), options);
     return Object.fromEntries(steps.map(({ step, ok, saw }) => [step, ok ? saw : `BAD ${saw}`]));
   } finally {
     await target.value.end?.();

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { HttpCommands } from '../../../../../conformance/harness/process/targets/http.ts';
 import { isListening } from '../../../../../conformance/io/address.ts';
-import { signal } from '../../../../../conformance/io/launch/tree.ts';
+import { signalIgnoringErrors } from '../../../../../conformance/io/launch/tree.ts';
 import { removeUnlessMounted } from '../../../../../conformance/io/mounts.ts';
 import { freePort } from '../../../../free-port.ts';
 import { fromCondaForge } from '../../../../installed.ts';
@@ -49,7 +49,7 @@ export class Servers {
   }
 
   end(): void {
-    for (const pid of this.groups) signal(-pid, 'SIGKILL');
+    for (const pid of this.groups) signalIgnoringErrors(-pid, 'SIGKILL');
     removeUnlessMounted(this.folder);
   }
 
@@ -68,7 +68,7 @@ export class Servers {
     }
     const stop = async () => {
       this.groups.delete(pid);
-      signal(-pid, 'SIGKILL');
+      signalIgnoringErrors(-pid, 'SIGKILL');
       await ended;
     };
     return { ...server, stop };

@@ -4,11 +4,11 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
 import { NotJudged } from '../../../../../conformance/io/could-not-run.ts';
-import { throughProxy } from '../../../../../extras/production/conformance/log/cases/troubles.ts';
+import { requireProxyTraffic } from '../../../../../extras/production/conformance/log/cases/fault-cases.ts';
 import { TcpProxy } from '../../../../../extras/production/conformance/tcp-proxy.ts';
 import { mysqlSettings } from '../../../../../extras/production/log/mysql-settings.ts';
 import { syncSetting } from '../../../../../extras/production/log/nats.ts';
-import { settingsIn } from '../../../../../extras/production/log/postgres-settings.ts';
+import { durabilitySettingsIn } from '../../../../../extras/production/log/postgres-settings.ts';
 import { examined } from './judged.ts';
 
 async function answering<T>(status: number, body: object, work: (port: number) => Promise<T>): Promise<T> {
@@ -63,8 +63,8 @@ test('a network fault is not judged if the client went past the proxy', () =>
   answering(200, {}, async (port) => {
     const proxy = new TcpProxy({ host: '127.0.0.1', port });
     const ask = (at: number) => async () => void (await (await fetch(`http://127.0.0.1:${at}`)).text());
-    await expect(throughProxy(proxy, ask(port))).rejects.toThrow(NotJudged);
-    await expect(throughProxy(proxy, ask((await proxy.open()).port))).resolves.toBeUndefined();
+    await expect(requireProxyTraffic(proxy, ask(port))).rejects.toThrow(NotJudged);
+    await expect(requireProxyTraffic(proxy, ask((await proxy.open()).port))).resolves.toBeUndefined();
     proxy.close();
   }));
 
@@ -80,6 +80,6 @@ test.each([
   ['', ['hidden'], '1'],
   ['', [], '0'],
 ])('under synchronous_standby_names = %j, of the standbys %j a commit does not wait for %s', (names, states, value) => {
-  const standbys = settingsIn({ fsync: 'on', pages: 'on', commit: 'on', names, states, away: 0 }).at(-1);
+  const standbys = durabilitySettingsIn({ fsync: 'on', pages: 'on', commit: 'on', names, states, away: 0 }).at(-1);
   expect([standbys?.value, standbys?.risk === undefined]).toEqual([value, value === '0']);
 });

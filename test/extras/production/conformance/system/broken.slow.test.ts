@@ -1,6 +1,6 @@
 /** A broken process of a system gets a sentence that names it. */
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { ownProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
+import { commandOfPackageProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
 import { doctor } from '../../../../../runs/library/doctor.ts';
 import { folder } from '../../../../bin/folder.ts';
 import { fullTest, sample } from '../../../../level.ts';
@@ -11,7 +11,7 @@ const here = folder();
 afterAll(() => here.remove());
 afterEach(() => expect(leftRunning()).toEqual([]));
 
-const PROBE = ownProgram('examples/demo/probe.mts', 'demo-probe', []);
+const PROBE = commandOfPackageProgram('examples/demo/probe.mts', 'demo-probe', []);
 
 const ON_A_BUSY_PORT =
   'net.createServer().listen(0, "127.0.0.1", function () { net.createServer().listen(this.address().port, "127.0.0.1") })';

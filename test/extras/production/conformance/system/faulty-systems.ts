@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { ownProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
+import { commandOfPackageProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
 import { runConformance } from '../../../../../runs/library/conformance.ts';
 
-const program = ownProgram('test/extras/production/conformance/system/faulty.ts', 'faulty-member', []);
+const program = commandOfPackageProgram('test/extras/production/conformance/system/faulty.ts', 'faulty-member', []);
 export const faulty = (name: string) => `${program} ${name} {port}`;
 
 export interface Changed {

@@ -2,18 +2,18 @@
 import { describe, expect, it } from 'vitest';
 import { MODEL_CHECKED_FAULTS } from '../../../../../sims/composite/faults.ts';
 import {
-  allowanceLines,
-  allowedFrom,
-  allowedText,
+  allowOptionHelpLines,
+  allowOptionValue,
+  parseAllowOption,
 } from '../../../../../sims/systems/composite/model-checked/allow-option.ts';
 
 const boundsOf = (text: string) => {
-  const read = allowedFrom(text);
+  const read = parseAllowOption(text);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.value;
 };
 const refusalOf = (text: string) => {
-  const read = allowedFrom(text);
+  const read = parseAllowOption(text);
   return read.ok ? '' : `${read.problems[0]?.reason}; ${read.problems[0]?.remedy}`;
 };
 
@@ -36,8 +36,8 @@ describe('--allow', () => {
   });
 
   it.each(MODEL_CHECKED_FAULTS.map(({ name }) => name))('reads what it writes of %s', (name) => {
-    expect(boundsOf(allowedText(boundsOf(name)))).toEqual(boundsOf(name));
-    expect(allowanceLines().some((line) => line.trim().startsWith(name))).toBe(true);
+    expect(boundsOf(allowOptionValue(boundsOf(name)))).toEqual(boundsOf(name));
+    expect(allowOptionHelpLines().some((line) => line.trim().startsWith(name))).toBe(true);
   });
 
   it('names everything that there is if a name is wrong', () => {

@@ -3,13 +3,13 @@
 import { type Draft, parseDraft } from '../../../../../model/composite/draft.ts';
 import { EXPECTED_VERDICTS } from '../../../../../model/registry/index.ts';
 import { EXPLORED_DIFFERENCES } from '../../../../../scripts/explored-differences.ts';
-import { type Act, childAt } from '../../../../../sims/composite/act.ts';
+import { type Act, childNameAtIndex } from '../../../../../sims/composite/act.ts';
 import { pathToViolation } from '../../../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { PLAIN_SEARCH } from '../../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../../../sims/systems/composite/model-checked/assembly.ts';
-import { boundsOf, type ExploredMutant } from '../../../../../sims/systems/composite/model-checked/mutants.ts';
+import { boundsOfMutant, type ExploredMutant } from '../../../../../sims/systems/composite/model-checked/mutants.ts';
 import { STEP_PROPERTIES } from '../../../../../sims/systems/composite/model-checked/observer.ts';
 import { plainAct } from '../../../../../sims/systems/composite/model-checked/searchable.ts';
 
@@ -44,7 +44,7 @@ export const actFor = ({ children = 2, optional = 0 }: ExploredMutant): Act => p
 export function exploreMutant(mutant: ExploredMutant): ExploredRow {
   const draft = mutantDraft(mutant);
   const act = actFor(mutant);
-  const space = new StateSpace(compositeAssembly(draft, act, boundsOf(mutant), STEP_PROPERTIES), {
+  const space = new StateSpace(compositeAssembly(draft, act, boundsOfMutant(mutant), STEP_PROPERTIES), {
     deadMessages: true,
   });
   const explored = explore(space, { ...PLAIN_SEARCH, order: 'registry steps', symmetry: true });
@@ -62,7 +62,9 @@ export function exploreMutant(mutant: ExploredMutant): ExploredRow {
           by,
           registry: steps,
           steps:
-            found === undefined ? null : pathToViolation(space, found, true, (place) => childAt(act, place)).length,
+            found === undefined
+              ? null
+              : pathToViolation(space, found, true, (place) => childNameAtIndex(act, place)).length,
           expected: difference?.steps ?? steps,
           reason: difference?.reason ?? null,
         };

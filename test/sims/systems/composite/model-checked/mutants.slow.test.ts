@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../../model/composite/draft.ts';
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../../../../../model/registry/index.ts';
 import { PROPERTIES, property } from '../../../../../properties/registry.ts';
-import { EXPLORED_DIFFERENCES, SIMULATOR_HAS_MORE } from '../../../../../scripts/explored-differences.ts';
+import { EXPLORED_DIFFERENCES, SHORTER_IN_SIMULATOR } from '../../../../../scripts/explored-differences.ts';
 import type { RecordedTable } from '../../../../../scripts/mutations-page.ts';
 import { checkingClosure } from '../../../../../sims/model-checker/liveness/closure.ts';
 import { PLAIN_SEARCH } from '../../../../../sims/model-checker/search/options.ts';
@@ -13,7 +13,7 @@ import { explore } from '../../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../../../sims/systems/composite/model-checked/assembly.ts';
 import {
-  boundsOf,
+  boundsOfMutant,
   EXPLORED_MUTANTS,
   type ExploredMutant,
 } from '../../../../../sims/systems/composite/model-checked/mutants.ts';
@@ -67,7 +67,7 @@ describe('the shortest of all schedules', () => {
   )('%s never closes on some fair way', (_, mutant) => {
     const fairness = { A5: true, A6: true, A7: true };
     const slices = checkingClosure(
-      [searchableComposite(mutantDraft(mutant), actFor(mutant), boundsOf(mutant))],
+      [searchableComposite(mutantDraft(mutant), actFor(mutant), boundsOfMutant(mutant))],
       property('T2'),
       100_000,
       fairness,
@@ -91,7 +91,7 @@ describe('the shortest of all schedules', () => {
     for (const { by, steps } of explored(mutant).kills) {
       const simulated = row?.kills.find((kill) => kill.by === by);
       expect(simulated?.outcome === 'killed', by).toBe(steps !== null);
-      const more = SIMULATOR_HAS_MORE.find((each) => each.id === id && each.by === by)?.more;
+      const more = SHORTER_IN_SIMULATOR.find((each) => each.id === id && each.by === by)?.more;
       const wider = { ...mutant, ...more, bounds: { ...mutant.bounds, ...more?.bounds } };
       const least = more === undefined ? steps : explored(wider).kills.find((kill) => kill.by === by)?.steps;
       if (steps !== null) expect(simulated?.steps, by).toBeGreaterThanOrEqual(least ?? Number.POSITIVE_INFINITY);
@@ -109,7 +109,7 @@ describe('the shortest of all schedules', () => {
 });
 
 describe("the registry's schedule on our machines", () => {
-  const played = EXPLORED_DIFFERENCES.flatMap(({ id, by, clause, played: each }) =>
+  const played = EXPLORED_DIFFERENCES.flatMap(({ id, by, clause, registryReplay: each }) =>
     each === undefined ? [] : [[id, by, clause, each] as const],
   );
 
@@ -117,9 +117,12 @@ describe("the registry's schedule on our machines", () => {
     const mutant = EXPLORED_MUTANTS.find((each) => each.id === id);
     if (mutant === undefined) throw new Error(`${id} is not explored`);
     const properties = BY_STEP.filter((each) => each.id === by);
-    const space = new StateSpace(compositeAssembly(mutantDraft(mutant), actFor(mutant), boundsOf(mutant), properties), {
-      deadMessages: true,
-    });
+    const space = new StateSpace(
+      compositeAssembly(mutantDraft(mutant), actFor(mutant), boundsOfMutant(mutant), properties),
+      {
+        deadMessages: true,
+      },
+    );
     const followed = follow(space, schedule, (place) => `child ${place + 1}`);
     expect(followed.refusedAt).toBe(refusedAt);
     expect(followed.ends.length > 0).toBe(refusedAt === null);
@@ -129,7 +132,7 @@ describe("the registry's schedule on our machines", () => {
 describe('the same bounds without the mutation', () => {
   const bounds = new Map(
     EXPLORED_MUTANTS.filter(({ under }) => under === undefined).map((mutant) => [
-      JSON.stringify([boundsOf(mutant), actFor(mutant)]),
+      JSON.stringify([boundsOfMutant(mutant), actFor(mutant)]),
       mutant,
     ]),
   );
@@ -143,7 +146,7 @@ describe('the same bounds without the mutation', () => {
   )('as for %s: nothing falls', (_, mutant) => {
     const reference = parseDraft('reference');
     if (!reference.ok) throw new Error('no reference');
-    const assembly = compositeAssembly(reference.value, actFor(mutant), boundsOf(mutant), BY_STEP);
+    const assembly = compositeAssembly(reference.value, actFor(mutant), boundsOfMutant(mutant), BY_STEP);
     const { ended, violated } = explore(new StateSpace(assembly, { deadMessages: true }), {
       ...PLAIN_SEARCH,
       symmetry: true,

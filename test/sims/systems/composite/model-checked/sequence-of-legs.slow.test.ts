@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defineDraft, outputs, verify } from '../../../../../index.ts';
-import { STRICT_EXAMPLE } from '../../../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../../../runs/inputs/examples.ts';
 
 /** On the order ALERT, a leg that has its child's vote does this. */
 const alerting = (actions: unknown) =>
@@ -18,7 +18,7 @@ test.each([
 ])(
   'if a leg reports %s on an order, the search uses symmetry only if the sequence cannot matter',
   async (_name, actions, isSymmetric) => {
-    const { result } = await verify(STRICT_EXAMPLE, {
+    const { result } = await verify(STRICT_EXAMPLE_PATH, {
       draft: alerting(actions),
       children: 2,
       allow: 'none',

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import type { DraftDefinition } from '../../../../../model/composite/draft-definition.ts';
-import { STRICT_EXAMPLE } from '../../../../../runs/inputs/examples.ts';
+import { STRICT_EXAMPLE_PATH } from '../../../../../runs/inputs/examples.ts';
 import { verify } from '../../../../../runs/library/verify.ts';
 
 type Machines = NonNullable<DraftDefinition['machines']>;
@@ -28,7 +28,7 @@ const WRITE_AT_ONCE: Machines = { firstChild: writesAtOnce, lastChild: writesAtO
 
 async function closureOf(machines: Machines, children: number, further: Partial<DraftDefinition> = {}) {
   const draft: DraftDefinition = { extends: 'reference', machines, ...further };
-  const { result } = await verify(STRICT_EXAMPLE, { draft, children, allow: 'none', runs: 0 });
+  const { result } = await verify(STRICT_EXAMPLE_PATH, { draft, children, allow: 'none', runs: 0 });
   if (result.proved?.includes('T2') === true) return 'proved';
   return result.properties.find(({ property }) => property === 'T2')?.verdict;
 }

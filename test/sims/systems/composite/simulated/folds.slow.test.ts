@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { foldHolds, foldsOf } from '../../../../../model/composite/coordinator.ts';
+import { builtInFoldsOf, foldHolds } from '../../../../../model/composite/coordinator.ts';
 import { parseJoinRule } from '../../../../../model/composite/join-rule.ts';
 import { CompiledDraft } from '../../../../../sims/composite/compiled-draft.ts';
 import { Folds } from '../../../../../sims/systems/composite/simulated/folds.ts';
@@ -22,9 +22,9 @@ describe('the folds of the hot loop', () => {
     [NO_CDL, 'QUORUM(2)'],
   ])('are the declared ones, for any legs and any head (%s, %s)', async (name, joinRule) => {
     const compiled = new CompiledDraft(draftNamed(name), []);
-    compiled.leg.close();
-    compiled.head.close();
-    const folds = foldsOf(compiled.draft.rules, parseJoinRule(joinRule) ?? undefined);
+    compiled.leg.computeAllRows();
+    compiled.head.computeAllRows();
+    const folds = builtInFoldsOf(compiled.draft.rules, parseJoinRule(joinRule) ?? undefined);
     /** Every way to cut four legs into those that can prepare, those that cannot, and optional ones. */
     const cuts = [1, 2, 3, 4].flatMap((required) =>
       Array.from({ length: required }, (_, index) => ({ preparing: index + 1, required })),

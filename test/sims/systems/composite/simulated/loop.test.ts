@@ -1,6 +1,6 @@
 /** The loop of the simulator, on runs whose few faults are chosen by hand. */
 import { describe, expect, test } from 'vitest';
-import { SECOND } from '../../../../../sims/composite/engine-observation-ids.ts';
+import { SECOND_COORDINATOR_NAME } from '../../../../../sims/composite/engine-observation-ids.ts';
 import type { CompositeScenario, Faults } from '../../../../../sims/composite/scenario.ts';
 import { type ChoiceSequence, ReplayedChoices, TOTAL_WEIGHT } from '../../../../../sims/run/choices.ts';
 import { runWithChoices, type SimulatedRunRecord } from '../../../../../sims/run/run.ts';
@@ -244,7 +244,7 @@ describe('where the parties stand', () => {
 
   test('Each composite has its own state of each party.', () => {
     const run = refusing({});
-    const idle = { [SECOND]: 'IDLE', operator: 'IDLE' };
+    const idle = { [SECOND_COORDINATOR_NAME]: 'IDLE', operator: 'IDLE' };
     const posted = Object.fromEntries(CHILDREN.map((child) => [child, 'EFFECTUATED']));
     expect(standingIn(run, 0)).toEqual({ ...idle, ...posted, coordinator: 'EFFECTUATED', log: 'COMMIT' });
     expect(standingIn(run, 1)).toEqual({

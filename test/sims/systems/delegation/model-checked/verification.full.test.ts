@@ -13,8 +13,8 @@ import {
   type DelegationBounds,
 } from '../../../../../sims/systems/delegation/model-checked/bounds.ts';
 import {
-  SAFETY,
   searchableTask,
+  TASK_SAFETY_PROPERTIES,
   verifyingDelegation,
 } from '../../../../../sims/systems/delegation/model-checked/verification.ts';
 import { delegationDraft, finished, PURCHASE } from '../fixture.ts';
@@ -62,7 +62,7 @@ describe('the shortest way to a leak or a double reversal', () => {
     const named = id === 'M-69' || id === 'M-70' ? 'GATE-DOUBLE' : 'GATE-LEAK';
     const bounds = { ...CALM, forgeries: /M-6[456]/.test(id), identityRevocations: id === 'M-73' ? 1 : 0 };
     const found = finished(
-      findingShortestPaths(searchableTask(draft, ONE_EFFECT, bounds), SAFETY, [named], {
+      findingShortestPaths(searchableTask(draft, ONE_EFFECT, bounds), TASK_SAFETY_PROPERTIES, [named], {
         ...EVERY_STATE,
         deadMessages: true,
       }),

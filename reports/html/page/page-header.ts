@@ -4,18 +4,18 @@
  */
 
 import type { Remark } from '../../../properties/results/remarks/index.ts';
-import { counted, grouped } from '../../characters.ts';
+import { countWithNoun, formatNumber } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import { type Conclusion, conclusionOf } from '../../checks.ts';
-import { type Cause, countedChecks, OUTCOMES, outcomeOf, tallyOf } from '../../explanation/index.ts';
+import { type Cause, OUTCOMES, outcomeOf, tallyOf, withoutSummaryClauses } from '../../explanation/index.ts';
 import { remarksOfRun } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
 import { shortRunCaveat } from '../../run/short-run.ts';
-import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
-import { durationText, LOOKS } from './outcomes.ts';
-import { remarksPart } from './remarks.ts';
-import { sentenceOf } from './sentence.ts';
-import { tried } from './tried.ts';
+import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '../markup.ts';
+import { durationText, OUTCOME_STYLES } from './outcomes.ts';
+import { remarksHtml } from './remarks.ts';
+import { verdictSentence } from './sentence.ts';
+import { effortSummary } from './tried.ts';
 
 const MARKS: Readonly<Record<Conclusion, string>> = { held: '✓', violated: '✗', inconclusive: '?' };
 /** The most reasons for a missing verdict that the header lists. The table of all checks has the others. */
@@ -23,7 +23,7 @@ const MAX_SHOWN = 6;
 /** The facts that name what was tested. `sink` is the name of the tested program in any role. */
 const FACTS = ['draft', 'sink', 'composite'];
 
-export function masthead(
+export function pageHeader(
   run: RunRecord,
   checks: readonly Check[],
   causes: readonly Cause[],
@@ -40,13 +40,13 @@ export function masthead(
   const shownFacts = role === 'hooks' ? FACTS.filter((each) => each !== 'sink') : FACTS;
   const facts = about.filter((fact) => shownFacts.includes(fact.name) && fact.value !== header.artifact);
   return html`<header class="masthead ${conclusion}">
-<p class="run"><b>composite-finality</b> ${header.kind}${header.artifact !== null && html` of ${name(header.artifact)}`}${facts.map(
+<p class="run"><b>composite-finality</b> ${header.kind}${header.artifact !== null && html` of ${isolatedName(header.artifact)}`}${facts.map(
     (fact) =>
-      html`, ${fact.name === 'sink' ? String(role) : fact.name} ${name(String(fact.value))}${fact.name === 'draft' && changesIn(String(fact.value), textOf)}`,
+      html`, ${fact.name === 'sink' ? String(role) : fact.name} ${isolatedName(String(fact.value))}${fact.name === 'draft' && changesIn(String(fact.value), textOf)}`,
   )}</p>
-<h1><span class="mark" aria-hidden="true">${MARKS[conclusion]}</span> ${sentenceOf(checks, causes.length, remarks)}${caveat !== undefined && ` This was ${caveat}.`}</h1>
+<h1><span class="mark" aria-hidden="true">${MARKS[conclusion]}</span> ${verdictSentence(checks, causes.length, remarks)}${caveat !== undefined && ` This was ${caveat}.`}</h1>
 ${tally(checks, ms)}
-${tried(about)}
+${effortSummary(about)}
 ${causes.length > 1 && contents(causes)}
 ${coverageGaps(checks, about, remarks)}
 </header>`;
@@ -65,7 +65,7 @@ function tally(checks: readonly Check[], ms: number | undefined): Markup {
   const counts = tallyOf(checks);
   const shares = OUTCOMES.filter((each) => counts[each] > 0).map((each) => ({
     outcome: each,
-    kind: LOOKS[each].kind,
+    kind: OUTCOME_STYLES[each].kind,
     words: each === 'error' && counts[each] > 1 ? 'errors' : each,
     count: counts[each],
   }));
@@ -73,7 +73,7 @@ function tally(checks: readonly Check[], ms: number | undefined): Markup {
     (each) => html`<i class="${each.kind}" style="flex-grow:${each.count}"></i>`,
   )}</div><ul>${shares.map(
     (each) =>
-      html`<li class="${each.kind}"><a href="#checks" data-outcome="${each.outcome}"><b>${grouped(each.count)}</b> ${each.words}</a></li>`,
+      html`<li class="${each.kind}"><a href="#checks" data-outcome="${each.outcome}"><b>${formatNumber(each.count)}</b> ${each.words}</a></li>`,
   )}</ul>${ms !== undefined && html`<p>in ${durationText(ms)}</p>`}</div>`;
 }
 
@@ -82,7 +82,7 @@ function contents(causes: readonly Cause[]): Markup {
   return html`<nav aria-label="Causes"><ol class="contents">${causes.map(({ example, others }, index) => {
     const { explanation } = example;
     const failing = new Set([example, ...others].map((each) => each.check.name)).size;
-    return html`<li><a href="#cause-${index + 1}">${prose(explanation.harm)}</a> ${hasSubjects && html`<small>${name(example.check.subject)}</small> `}${failing > 1 && html`<small>${counted(failing, 'check')}</small>`}</li>`;
+    return html`<li><a href="#cause-${index + 1}">${inlineMarkdown(explanation.harm)}</a> ${hasSubjects && html`<small>${isolatedName(example.check.subject)}</small> `}${failing > 1 && html`<small>${countWithNoun(failing, 'check')}</small>`}</li>`;
   })}</ol></nav>`;
 }
 
@@ -91,18 +91,18 @@ function coverageGaps(checks: readonly Check[], about: RunRecord['about'], remar
   const unseen = about.filter((fact) => fact.name === 'not seen');
   const notSeenDetails =
     unseen.length > 0 &&
-    html`<details><summary>${counted(unseen.length, 'thing')} that such a run cannot see</summary><ul>${unseen.map(({ value }) => html`<li>${prose(String(value))}</li>`)}</ul></details>`;
-  const open = countedChecks(checks).filter((check) => ['not judged', 'error'].includes(outcomeOf(check)));
+    html`<details><summary>${countWithNoun(unseen.length, 'thing')} that such a run cannot see</summary><ul>${unseen.map(({ value }) => html`<li>${inlineMarkdown(String(value))}</li>`)}</ul></details>`;
+  const open = withoutSummaryClauses(checks).filter((check) => ['not judged', 'error'].includes(outcomeOf(check)));
   const reasons = [...new Set(open.map(({ why }) => why))];
   const items = reasons.slice(0, MAX_SHOWN).map((why) => {
     const [first, ...others] = open.filter((check) => check.why === why);
-    return html`<li><b>${name(first?.name ?? '')}</b>${others.length > 0 && ` and ${grouped(others.length)} more`}: ${prose(why.replace(/^not judged: /, ''))}</li>`;
+    return html`<li><b>${isolatedName(first?.name ?? '')}</b>${others.length > 0 && ` and ${formatNumber(others.length)} more`}: ${inlineMarkdown(why.replace(/^not judged: /, ''))}</li>`;
   });
   return html`<div class="untried">${
     open.length > 0 &&
     html`<p><b>Required, and not judged:</b></p><ul>${items}${
       reasons.length > MAX_SHOWN &&
-      html`<li><a href="#checks">${counted(reasons.length - MAX_SHOWN, 'more reason')}</a></li>`
+      html`<li><a href="#checks">${countWithNoun(reasons.length - MAX_SHOWN, 'more reason')}</a></li>`
     }</ul>`
-  }${remarksPart(remarks)}${notSeenDetails}</div>`;
+  }${remarksHtml(remarks)}${notSeenDetails}</div>`;
 }

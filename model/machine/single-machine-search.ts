@@ -4,11 +4,11 @@
  * only to a read or a compare-and-swap (CAS) that is pending.
  */
 import { LOG_REPLIES, type Output } from '../outputs.ts';
-import { type ChartState, statesOf } from './chart-states.ts';
+import { type ChartState, chartStatesOf } from './chart-states.ts';
 import type { EventObject, RoleMachine } from './setup.ts';
 
 /** A state of the machine, with what the machine is waiting for. */
-export interface SoloState {
+export interface SingleMachineState {
   readonly state: ChartState;
   /** The events of the timers that are running, such as `TIMER.retry`. */
   readonly runningTimers: readonly string[];
@@ -16,8 +16,8 @@ export interface SoloState {
   readonly pendingAccess: 'READ' | 'CAS' | 'nothing';
 }
 
-export interface SoloSearch {
-  readonly reached: readonly SoloState[];
+export interface SingleMachineSearch {
+  readonly reached: readonly SingleMachineState[];
   /** XState's transitions that some step has taken. */
   readonly taken: ReadonlySet<object>;
   /** The transitions that access the log while an access of the same kind is still pending. */
@@ -28,18 +28,23 @@ const isLogReply = (type: string): boolean => (LOG_REPLIES as readonly string[])
 
 const endsPendingAccess = (type: string): boolean => type === 'CRASH' || isLogReply(type);
 
-function isPossible(type: string, { runningTimers, pendingAccess }: SoloState): boolean {
+function isPossible(type: string, { runningTimers, pendingAccess }: SingleMachineState): boolean {
   if (type.startsWith('TIMER.')) return runningTimers.includes(type);
   return !isLogReply(type) || type.startsWith(pendingAccess);
 }
 
-const hasAccess = (outputs: readonly Output[], kind: SoloState['pendingAccess']): boolean =>
+const hasAccess = (outputs: readonly Output[], kind: SingleMachineState['pendingAccess']): boolean =>
   outputs.some((output) => output.type === 'call' && output.access.operation.toUpperCase() === kind);
 
 /** Where the machine is once an event of this `type` has led it to `state` with these `outputs`. */
-function successorOf(before: SoloState, type: string, state: ChartState, outputs: readonly Output[]): SoloState {
+function successorOf(
+  before: SingleMachineState,
+  type: string,
+  state: ChartState,
+  outputs: readonly Output[],
+): SingleMachineState {
   const timers = new Set(type === 'CRASH' ? [] : before.runningTimers.filter((each) => each !== type));
-  let pendingAccess: SoloState['pendingAccess'] = endsPendingAccess(type) ? 'nothing' : before.pendingAccess;
+  let pendingAccess: SingleMachineState['pendingAccess'] = endsPendingAccess(type) ? 'nothing' : before.pendingAccess;
   for (const output of outputs) {
     if (output.type === 'arm') timers.add(`TIMER.${output.timer}`);
     if (output.type === 'disarm') timers.delete(`TIMER.${output.timer}`);
@@ -49,13 +54,13 @@ function successorOf(before: SoloState, type: string, state: ChartState, outputs
 }
 
 /** A breadth-first search. `canOccur` chooses the events of the alphabet that are tried. */
-export function searchSolo(role: RoleMachine, canOccur: (event: EventObject) => boolean): SoloSearch {
-  const chart = statesOf(role);
+export function searchSingleMachine(role: RoleMachine, canOccur: (event: EventObject) => boolean): SingleMachineSearch {
+  const chart = chartStatesOf(role);
   const events = [...role.alphabet.entries()].filter(([, event]) => canOccur(event));
   const taken = new Set<object>();
   const overlapping = new Set<object>();
-  const initial: SoloState = { state: chart.initial, runningTimers: [], pendingAccess: 'nothing' };
-  const reached = new Map<string, SoloState>([['', initial]]);
+  const initial: SingleMachineState = { state: chart.initial, runningTimers: [], pendingAccess: 'nothing' };
+  const reached = new Map<string, SingleMachineState>([['', initial]]);
   // The loop also visits the entries that it adds to the map.
   for (const current of reached.values())
     for (const [number, { type }] of events) {

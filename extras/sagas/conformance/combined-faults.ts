@@ -4,15 +4,29 @@
  * from `dice` decides what a seed means. A shape such as `[[], [0]]` lists, for each step, the steps that it builds on.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
-import { A_YEAR_MS, builtOn, type ContractStep, type Workflow } from './contract/workflow.ts';
-import { afterwardsOf } from './draw.ts';
-import { FAULTS, FAULTS_AT, isUnusualAnswer, type Planned, type SagaFaultName, type Verb } from './faults.ts';
-import { type Afterwards, MOST_PLANNED, type SagaCaseScenario, type SagaPlan } from './scenario.ts';
-import { DAY_MS, deepestOf, type TargetRange, takingAll, timed, workflowFor } from './shapes.ts';
+import { A_YEAR_MS, type ContractStep, transitiveDependencies, type Workflow } from './contract/workflow.ts';
+import { drawFinalActions } from './draw.ts';
+import {
+  FAULTS,
+  isUnusualAnswer,
+  type PlannedCallFault,
+  POSSIBLE_FAULTS_BY_VERB,
+  type SagaFaultName,
+  type Verb,
+} from './faults.ts';
+import { type FinalAction, MAX_PLANNED_FAULTS, type SagaCaseScenario, type SagaPlan } from './scenario.ts';
+import {
+  DAY_MS,
+  deepestStepOf,
+  drawWorkflow,
+  inputSkippingNoStep,
+  type TargetAbilities,
+  withRandomTimesAndTraits,
+} from './shapes.ts';
 
 interface DrawContext {
   readonly dice: Dice;
-  readonly target: TargetRange;
+  readonly target: TargetAbilities;
   /** If true, the scenario may also use busy and forgotten keys, and error statuses other than 503. */
   readonly withAdded: boolean;
   /** The pause between two tries, in ms. */
@@ -40,12 +54,14 @@ const withChangedSteps = (
   document: Workflow,
   change: (step: ContractStep) => Partial<ContractStep>,
 ): Workflow =>
-  target.isGiven ? document : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
+  target.isUsersWorkflow
+    ? document
+    : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
 
 /** Draws a workflow whose services let a saga come to its end. `place` is the saga's index, which keeps its services apart from those of others. */
 function plainWorkflow(context: DrawContext, shape: readonly (readonly number[])[], place = 0): Workflow {
   const { dice, target, backoffMs } = context;
-  const document = timed(dice, workflowFor(dice, target, shape), target, backoffMs, false);
+  const document = withRandomTimesAndTraits(dice, drawWorkflow(dice, target, shape), target, backoffMs, false);
   return withChangedSteps(context, document, ({ step, compensation, provider }) => ({
     ...(compensation && { compensation: { ...compensation, deadline_ms: A_YEAR_MS } }),
     provider: { ...provider, name: `${step}-service-${place}`, remembers_keys: true, status: 'final' },
@@ -67,7 +83,12 @@ function withTightLimits(context: DrawContext, document: Workflow, chosen: Contr
   return withChangedSteps(context, document, (each) => (each === chosen ? change : {}));
 }
 
-function faultAt({ dice, withAdded }: DrawContext, { provider }: ContractStep, verb: Verb, isFirst: boolean): SagaFaultName {
+function faultAt(
+  { dice, withAdded }: DrawContext,
+  { provider }: ContractStep,
+  verb: Verb,
+  isFirst: boolean,
+): SagaFaultName {
   const weightOf = (name: SagaFaultName): number => {
     const fault = FAULTS[name];
     if (fault.kills === true || (!withAdded && isUnusualAnswer(fault))) return 0;
@@ -77,16 +98,21 @@ function faultAt({ dice, withAdded }: DrawContext, { provider }: ContractStep, v
     if (provider.forgets_keys_after_ms !== undefined && fault.lasts === true && fault.reply !== 503) return 2;
     return (fault.weight ?? 1) * (!isFirst && fault.effect === 'never' ? 2 : 1);
   };
-  return dice.weighted(FAULTS_AT[verb].filter(weightOf), weightOf);
+  return dice.weighted(POSSIBLE_FAULTS_BY_VERB[verb].filter(weightOf), weightOf);
 }
 
-function killAt(dice: Dice, { step }: ContractStep, verbs: readonly Verb[], counts: readonly number[]): Planned {
+function killAt(
+  dice: Dice,
+  { step }: ContractStep,
+  verbs: readonly Verb[],
+  counts: readonly number[],
+): PlannedCallFault {
   const verb = dice.one(verbs);
-  const fault = dice.one(FAULTS_AT[verb].filter((name) => FAULTS[name].kills));
+  const fault = dice.one(POSSIBLE_FAULTS_BY_VERB[verb].filter((name) => FAULTS[name].kills));
   return { at: `${verb} ${step}#${dice.one(counts)}`, fault };
 }
 
-function killsAt(dice: Dice, step: ContractStep, verbs: readonly PostVerb[], kills: number): Planned[] {
+function killsAt(dice: Dice, step: ContractStep, verbs: readonly PostVerb[], kills: number): PlannedCallFault[] {
   if (kills < 2 || dice.chance(0.4))
     return Array.from({ length: kills }, () =>
       killAt(dice, step, [...verbs, ...verbs, 'read', 'waits', 'waits'], [1, 1, 2, 2, 3]),
@@ -97,9 +123,14 @@ function killsAt(dice: Dice, step: ContractStep, verbs: readonly PostVerb[], kil
 }
 
 /** Draws faults for the first calls of one step. `verbs` are the POSTs that get faults. A kill replaces any other fault at its call. */
-function faultsInARow(context: DrawContext, step: ContractStep, verbs: readonly PostVerb[], kills: number): Planned[] {
+function faultsInARow(
+  context: DrawContext,
+  step: ContractStep,
+  verbs: readonly PostVerb[],
+  kills: number,
+): PlannedCallFault[] {
   const { dice } = context;
-  const first = (verb: Verb, count: number): Planned[] =>
+  const first = (verb: Verb, count: number): PlannedCallFault[] =>
     [1, 2, 3]
       .slice(0, count)
       .map((each) => ({ at: `${verb} ${step.step}#${each}`, fault: faultAt(context, step, verb, each === 1) }));
@@ -111,17 +142,17 @@ function faultsInARow(context: DrawContext, step: ContractStep, verbs: readonly 
   return [...new Map(row.map((each) => [each.at, each])).values()];
 }
 
-const planOf = (document: Workflow, isUndone: boolean, faults: Planned[], place = 0): SagaPlan => ({
+const planOf = (document: Workflow, isUndone: boolean, faults: PlannedCallFault[], place = 0): SagaPlan => ({
   name: `s${place + 1}`,
   workflow: place,
-  input: takingAll(document),
-  ...(isUndone && { refuses: deepestOf(document).step }),
+  input: inputSkippingNoStep(document),
+  ...(isUndone && { refuses: deepestStepOf(document).step }),
   faults,
 });
 
 /** Draws a step other than the deepest, which is the one that is refused. A workflow of one step gives that step. */
 function undoneStep(dice: Dice, document: Workflow): ContractStep {
-  const before = document.steps.filter((each) => each !== deepestOf(document));
+  const before = document.steps.filter((each) => each !== deepestStepOf(document));
   return dice.one(before.length > 0 ? before : document.steps);
 }
 
@@ -130,7 +161,11 @@ function atOneStep(context: DrawContext): SagaCaseScenario {
   const { dice, target } = context;
   const kills = dice.one([0, 0, 0, 1, 1, 1, 2, 2]);
   const drawn = Array.from({ length: kills > 0 ? dice.one([1, 1, 2]) : 4 }, (_, place) => {
-    const plain = plainWorkflow(context, dice.one([CHAIN_OF_TWO, CHAIN_OF_TWO, [...CHAIN_OF_TWO, [1]], [[], [], [0, 1]]]), place);
+    const plain = plainWorkflow(
+      context,
+      dice.one([CHAIN_OF_TWO, CHAIN_OF_TWO, [...CHAIN_OF_TWO, [1]], [[], [], [0, 1]]]),
+      place,
+    );
     const verbs = dice.one<PostVerb[]>([['do'], ['do'], ['undo'], ['undo'], ['do', 'undo']]);
     const isUndone = verbs.includes('undo') || dice.chance(0.5);
     const chosen = isUndone ? undoneStep(dice, plain) : dice.one(plain.steps);
@@ -146,7 +181,7 @@ function atOneStep(context: DrawContext): SagaCaseScenario {
   return {
     workflows,
     sagas: drawn.map(({ plan }) => plan),
-    afterwards: dice.chance(0.3) ? afterwardsOf(dice, target, !forgets) : [],
+    afterwards: dice.chance(0.3) ? drawFinalActions(dice, target, !forgets) : [],
     readsJournal: target.hasJournal && dice.chance(0.15),
     ...(kills > 0 && dice.chance(target.hasVirtualClock || forgets ? 0.6 : 0.2) && { downMs: drawLimitMs(context) }),
     ...(dice.chance(0.3) && { lateBy: { reads: dice.one([0, 1, 4, 6]), ms: 0 } }),
@@ -158,7 +193,7 @@ function inTwoBranches(context: DrawContext): SagaCaseScenario {
   const { dice } = context;
   const plain = plainWorkflow(context, dice.one(BRANCHING_SHAPES));
   const isApart = (one: ContractStep, other: ContractStep) =>
-    one !== other && !builtOn(plain, one).includes(other.step);
+    one !== other && !transitiveDependencies(plain, one).includes(other.step);
   const pairs = plain.steps.flatMap((open) =>
     plain.steps.filter((other) => isApart(open, other) && isApart(other, open)).map((failing) => ({ open, failing })),
   );
@@ -166,7 +201,7 @@ function inTwoBranches(context: DrawContext): SagaCaseScenario {
   const hasKill = dice.chance(0.5);
   const sagas = [0, 1, 2].map((place): SagaPlan => {
     /** Steps that build on others are favoured, since those others are undone later, when the failure is known. */
-    const { open, failing } = dice.weighted(pairs, (pair) => 1 + 6 * builtOn(plain, pair.open).length);
+    const { open, failing } = dice.weighted(pairs, (pair) => 1 + 6 * transitiveDependencies(plain, pair.open).length);
     const verb = dice.one<PostVerb>(['do', 'undo', 'undo']);
     const lingering: SagaFaultName[] =
       verb === 'do' ? ['late', 'request-lost', 'reply-lost', 'reply-slow'] : ['pending', 'pending', 'pending', 'late'];
@@ -186,11 +221,11 @@ function inTwoBranches(context: DrawContext): SagaCaseScenario {
 function withHold(context: DrawContext): SagaCaseScenario {
   const { dice } = context;
   const plain = plainWorkflow(context, dice.one([CHAIN_OF_TWO, [...CHAIN_OF_TWO, [1]]]));
-  const [hold, last] = [undoneStep(dice, plain), deepestOf(plain)];
+  const [hold, last] = [undoneStep(dice, plain), deepestStepOf(plain)];
   const isHold = (each: ContractStep) => each === hold && hold.compensation !== undefined;
   const document = withChangedSteps(context, plain, (each) => (isHold(each) ? { class: 'tentative' } : {}));
   const mayExpire = document.steps.some((each) => each.step === hold.step && each.class === 'tentative');
-  if (!mayExpire || hold.provider.status === 'none' || !builtOn(plain, last).includes(hold.step))
+  if (!mayExpire || hold.provider.status === 'none' || !transitiveDependencies(plain, last).includes(hold.step))
     return atOneStep(context);
   const faults = dice.chance(0.6)
     ? [dice.chance(0.6) ? killAt(dice, hold, ['read'], [1]) : killAt(dice, last, ['do'], [1])]
@@ -204,18 +239,20 @@ function reopened(context: DrawContext): SagaCaseScenario {
   const { dice, target } = context;
   const plain = plainWorkflow({ ...context, backoffMs: Math.min(context.backoffMs, 60_000) }, [...CHAIN_OF_TWO, [1]]);
   const retried = withChangedSteps(context, plain, ({ retries }) => ({ retries: { ...retries, attempts: 5 } }));
-  const document = target.isGiven ? plain : { ...retried, deadline_ms: target.hasVirtualClock ? DAY_MS : 3_000 };
+  const document = target.isUsersWorkflow
+    ? plain
+    : { ...retried, deadline_ms: target.hasVirtualClock ? DAY_MS : 3_000 };
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
-  const reopenings: Afterwards[] = ['bounce'];
+  const reopenings: FinalAction[] = ['bounce'];
   if (target.hasDecisions && !forgets) reopenings.push('accept', 'retry');
   const [event, step] = [dice.one(reopenings), undoneStep(dice, document)];
   const isRefused = event !== 'bounce';
-  const faults: Planned[] = isRefused ? [{ at: `undo ${step.step}#1`, fault: 'refused' }] : [];
+  const faults: PlannedCallFault[] = isRefused ? [{ at: `undo ${step.step}#1`, fault: 'refused' }] : [];
   /** In a chain, this many inverses were sent before the saga ended. */
-  const sent = document.steps.length - 1 - (isRefused ? builtOn(document, step).length : 0);
+  const sent = document.steps.length - 1 - (isRefused ? transitiveDependencies(document, step).length : 0);
   faults.push({ at: `undo *#${sent + 1}`, fault: faultAt(context, step, 'undo', true) });
-  const before = dice.one<Afterwards[]>([[], ['wait'], ['wait'], ['kill'], ['wait', 'kill']]);
-  const after = dice.one<Afterwards[]>([[], ['kill'], ['kill'], ['kill', 'start'], ['ask', 'kill']]);
+  const before = dice.one<FinalAction[]>([[], ['wait'], ['wait'], ['kill'], ['wait', 'kill']]);
+  const after = dice.one<FinalAction[]>([[], ['kill'], ['kill'], ['kill', 'start'], ['ask', 'kill']]);
   return { workflows: [document], sagas: [planOf(document, true, faults)], afterwards: [...before, event, ...after] };
 }
 
@@ -244,7 +281,7 @@ function atEveryStep(context: DrawContext): SagaCaseScenario {
   const faults = document.steps.flatMap(({ step }) =>
     rows.flatMap(([verb, row]) => row.map((fault, index) => ({ at: `${verb} ${step}#${index + 1}`, fault }))),
   );
-  const plan = planOf(document, dice.chance(0.7), faults.slice(0, MOST_PLANNED));
+  const plan = planOf(document, dice.chance(0.7), faults.slice(0, MAX_PLANNED_FAULTS));
   return { workflows: [document], sagas: dice.chance(0.3) ? [plan, { ...plan, name: 's2' }] : [plan] };
 }
 
@@ -259,7 +296,7 @@ function atALimit(context: DrawContext): SagaCaseScenario {
   const isAsking = target.hasVirtualClock && dice.chance(0.3);
   const tries = isAsking ? 1 : Math.min(5, step.retries.attempts);
   const unclear = isAsking ? 0 : dice.int(-1, tries - 1);
-  const faults = Array.from({ length: tries }, (_, index): Planned => {
+  const faults = Array.from({ length: tries }, (_, index): PlannedCallFault => {
     const fault = index === unclear ? faultAt(context, step, verb, true) : 'error-before';
     return { at: `${verb} ${step.step}#${index + 1}`, fault };
   });
@@ -267,14 +304,14 @@ function atALimit(context: DrawContext): SagaCaseScenario {
   else if (dice.chance(0.5)) faults.push(killAt(dice, undoneStep(dice, plain), ['undo', 'read'], [1]));
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
   const mayDecide = target.hasDecisions && !forgets;
-  const decision = mayDecide ? dice.one<Afterwards[]>([[], ['retry'], ['retry'], ['accept']]) : [];
+  const decision = mayDecide ? dice.one<FinalAction[]>([[], ['retry'], ['retry'], ['accept']]) : [];
   return {
     workflows: [document],
     sagas: [planOf(document, verb === 'undo', [...new Map(faults.map((each) => [each.at, each])).values()])],
     afterwards: [
-      ...dice.one<Afterwards[]>([[], ['kill'], ['wait', 'kill']]),
+      ...dice.one<FinalAction[]>([[], ['kill'], ['wait', 'kill']]),
       ...decision,
-      ...afterwardsOf(dice, target, false),
+      ...drawFinalActions(dice, target, false),
     ].slice(0, 8),
     decidesAfterTries: mayDecide,
     ...(isAsking && { outage: dice.one([12, 25, 60]), lateBy: { reads: 60, ms: 0 } }),
@@ -297,7 +334,7 @@ const KINDS = [
   atALimit,
 ];
 
-export function drawFocused(dice: Dice, target: TargetRange): SagaCaseScenario {
+export function drawCombinedFaultScenario(dice: Dice, target: TargetAbilities): SagaCaseScenario {
   const withAdded = dice.chance(0.85);
   const backoffMs = target.hasVirtualClock ? dice.magnitude(20, 3 * DAY_MS) : dice.one([10, 10, 40, 160]);
   return { ...dice.one(KINDS)({ dice, target, withAdded, backoffMs }), withAdded };

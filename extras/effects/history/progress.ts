@@ -14,12 +14,12 @@ import {
   isFault,
   reportsChangedRows,
 } from '../../../conformance/harness/events/events.ts';
-import { isOwnCall } from './calls.ts';
+import { isCallByProgram } from './calls.ts';
 import { isJobCall } from './jobs.ts';
 import { hasChangedRows, hasFoundNothing } from './statements.ts';
 
 /** Whether a provider, a database or Redis has changed something, or another service or a broker may have. */
-export function isChange(event: Event): boolean {
+export function isStateChange(event: Event): boolean {
   if (changesIn(event).length > 0 || (event.type === 'call' && event.exchange === 'order')) return true;
   if (event.type === 'call' && event.sort !== undefined) return event.sort !== 'read' && event.isRoutine !== true;
   const response = event.type === 'call' ? event.response : undefined;
@@ -34,14 +34,14 @@ function showsProgressOnce(call: CallEvent): boolean {
   if (call.sort !== undefined) return call.isRoutine !== true;
   if (call.isStatement !== true) return call.verb !== null;
   if (call.isRoutine === true) return hasChangedRows(call);
-  return isChange(call) || (isJobCall(call) && !hasFoundNothing(call));
+  return isStateChange(call) || (isJobCall(call) && !hasFoundNothing(call));
 }
 
 /** Returns the events that show progress. `knownCalls` has the calls that have shown it before, and this function adds the new ones to it. */
-export function newsIn(events: readonly Event[], knownCalls: Set<string>): readonly Event[] {
+export function progressEventsIn(events: readonly Event[], knownCalls: Set<string>): readonly Event[] {
   return events.filter((event) => {
     if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other';
-    if (!isOwnCall(event) || event.fault !== null || event.changes.length > 0) return true;
+    if (!isCallByProgram(event) || event.fault !== null || event.changes.length > 0) return true;
     const call = `${event.to} ${event.label} ${event.reply}`;
     if (knownCalls.has(call) || !showsProgressOnce(event)) return false;
     knownCalls.add(call);
@@ -55,7 +55,7 @@ const PAUSE_MS = 50;
 /** Whether background work has followed a fault, with a moment in between at which the program rested: a response, or a pause. */
 export function hasWorkAfterFault(events: readonly Event[]): boolean {
   const faultIndex = events.findIndex(isFault);
-  const calls = faultIndex < 0 ? [] : callsIn(newsIn(events.slice(faultIndex), new Set()));
+  const calls = faultIndex < 0 ? [] : callsIn(progressEventsIn(events.slice(faultIndex), new Set()));
   return calls.some(({ phase, isOfWorker, clockMs = 0 }, index) => {
     const previous = calls[index - 1] ?? events[faultIndex];
     const followsRequest = previous?.type === 'call' && previous.phase !== 'background' && !previous.isOfWorker;

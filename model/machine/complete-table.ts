@@ -7,7 +7,7 @@
 import type { Output } from '../outputs.ts';
 import type { EventObject, RoleMachine } from './setup.ts';
 
-export interface ClosedMachine {
+export interface CompleteTable {
   readonly role: string;
   /** Every event that the machine may get. The number of an event is its index here. */
   readonly alphabet: readonly EventObject[];
@@ -30,7 +30,7 @@ export interface ClosedMachine {
   readonly rows: readonly (readonly [row: number, next: number, outputs: readonly Output[]])[];
 }
 
-type WithAlphabet = Pick<ClosedMachine, 'alphabet'>;
+type WithAlphabet = Pick<CompleteTable, 'alphabet'>;
 
 /** The number of the state in which a row begins. */
 export const stateOfRow = ({ alphabet }: WithAlphabet, row: number): number => Math.floor(row / alphabet.length);
@@ -39,6 +39,6 @@ export const stateOfRow = ({ alphabet }: WithAlphabet, row: number): number => M
 export const eventOfRow = ({ alphabet }: WithAlphabet, row: number): number => row % alphabet.length;
 
 /** What a `MachineTable` is made from: a chart, whose rows are computed on demand, or a complete table. */
-export type RoleSource = RoleMachine | ClosedMachine;
+export type ChartOrTable = RoleMachine | CompleteTable;
 
-export const isClosed = (source: RoleSource): source is ClosedMachine => 'rows' in source;
+export const isCompleteTable = (source: ChartOrTable): source is CompleteTable => 'rows' in source;

@@ -13,7 +13,7 @@ export interface AgentFindings {
 
 const SHOWN = 5;
 
-export function postureTowards({ hasExtension, isBroken, left }: AgentFindings): readonly string[] {
+export function adviceForDelegators({ hasExtension, isBroken, left }: AgentFindings): readonly string[] {
   if (hasExtension)
     return isBroken
       ? ['believe no statement of it before the broken clauses are repaired: a person settles every revoked task']

@@ -104,7 +104,7 @@ function choicesIn(snapshot: AnyMachineSnapshot, type: string): Choices | null {
  * Returns the fields that the step assigns, null if the event is ignored, or undefined if XState has to compute the step. It adds the transition to
  * `taken`. `context` replaces the snapshot's. `fields` is the same without the proxy that refuses unknown fields, which is slow to copy.
  */
-export function assignedBy(
+export function assignedOnFastPath(
   snapshot: AnyMachineSnapshot,
   event: PartyEvent,
   taken: Set<unknown>,

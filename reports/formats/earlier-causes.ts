@@ -16,7 +16,11 @@ const isOfSameProgram = (a: RunRecord, b: RunRecord): boolean =>
   (a.header.files.length > 0 && filesOf(a) === filesOf(b)) || mayBeFunctionOf(a, b) || mayBeFunctionOf(b, a);
 
 /** The causes of a run that none of the earlier runs has. */
-export function newCauses(causes: readonly Cause[], run: RunRecord, earlier: readonly RunRecord[]): readonly Cause[] {
+export function causesNotInEarlierRuns(
+  causes: readonly Cause[],
+  run: RunRecord,
+  earlier: readonly RunRecord[],
+): readonly Cause[] {
   if (run.header.kind !== 'conformance') return causes;
   const earlierCauses = earlier.filter((each) => isOfSameProgram(each, run)).flatMap(({ checks }) => causesOf(checks));
   const isReportedEarlier = ({ example }: Cause): boolean =>

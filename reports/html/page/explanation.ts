@@ -3,8 +3,8 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { Explanation } from '../../explanation/index.ts';
 import { codeFrameLines } from '../../text/failure.ts';
-import { lineOf, stepMark } from '../figure/index.ts';
-import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
+import { eventDescription, stepNumberBadge } from '../figure/index.ts';
+import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '../markup.ts';
 
 import { concurrentCalls } from './concurrent-calls.ts';
 
@@ -16,13 +16,13 @@ const SHORT = 14;
  * `isDrawn` says that a diagram follows. `codeFrame` has the lines of the user's code at which the run has gone wrong. A short diagram shows the steps
  * well enough, so their list is then folded.
  */
-export function story(explanation: Explanation, timeline: Timeline | undefined, isDrawn = false): Markup {
+export function explanationHtml(explanation: Explanation, timeline: Timeline | undefined, isDrawn = false): Markup {
   const { steps, keySteps, cause, fix, seen, notes, replay, codeFrame } = explanation;
   const list =
     keySteps.length > 0 &&
     html`<ol class="story">${keySteps.map(
       ({ number, text, isMarked }) =>
-        html`<li>${stepMark(number, isMarked)}${isMarked ? html`<b>${text}</b>` : text}</li>`,
+        html`<li>${stepNumberBadge(number, isMarked)}${isMarked ? html`<b>${text}</b>` : text}</li>`,
     )}</ol>`;
   const table = timeline && concurrentCalls(keySteps, timeline);
   const isFolded = list !== false && (table !== undefined || (isDrawn && steps.length <= SHORT));
@@ -32,10 +32,10 @@ export function story(explanation: Explanation, timeline: Timeline | undefined, 
       codeFrame && html`<pre>${codeFrameLines(codeFrame).map((line) => html`${line}${{ markup: '\n' }}`)}</pre>`,
       'lead',
     ),
-    field('Cause', prose(cause), 'lead'),
-    field('Fix', prose(fix), 'lead'),
+    field('Cause', inlineMarkdown(cause), 'lead'),
+    field('Fix', inlineMarkdown(fix), 'lead'),
     field('Seen', seenLines(seen)),
-    notes.map(({ label, text }) => field(label, prose(text))),
+    notes.map(({ label, text }) => field(label, inlineMarkdown(text))),
     timeline !== undefined && field('No return', noReturnNote(timeline)),
     field('Replay', html`<code class="command">${replay}</code>`),
   ]}</dl>${isFolded && html`<details class="hint"><summary>The steps as text</summary>${list}</details>`}`;
@@ -46,7 +46,7 @@ const field = (label: string, value: HtmlPart, kind = 'note'): HtmlPart =>
 
 function seenLines(seen: readonly string[]): HtmlPart {
   if (seen.length === 0) return undefined;
-  const lines = seen.map((text) => html`<div>${prose(text)}</div>`);
+  const lines = seen.map((text) => html`<div>${inlineMarkdown(text)}</div>`);
   const more = lines.splice(MAX_SEEN);
   return [lines, more.length > 0 && html`<details><summary>${more.length} more</summary>${more}</details>`];
 }
@@ -66,8 +66,8 @@ function noReturnNote(timeline: Timeline): HtmlPart {
   const { instead: safeSteps } = noReturn;
   const number = stepNumbers(timeline).get(noReturn.event);
   const isBeforeBug = parting !== undefined && noReturn.event < parting.event;
-  return html`<details><summary>after ${number === undefined ? lineOf(timeline, fatalEvent) : `step ${number}`} every schedule of this draft ends badly${
-    isBeforeBug && html`; under the draft ${name(parting.draft)} that step does no harm`
+  return html`<details><summary>after ${number === undefined ? eventDescription(timeline, fatalEvent) : `step ${number}`} every schedule of this draft ends badly${
+    isBeforeBug && html`; under the draft ${isolatedName(parting.draft)} that step does no harm`
   }</summary>${
     safeSteps.length > 0
       ? html`<p>It could still have ended well if one of these had happened first:</p><ul>${safeSteps.map((step) => html`<li>${step}</li>`)}</ul>`

@@ -8,7 +8,7 @@
 import type { Followers, ThreadTimer } from '../../../conformance/harness/clock/followers.ts';
 import type { Fence } from '../../../conformance/harness/fence/fence.ts';
 
-export interface Pace {
+export interface TimeSource {
   readonly isVirtual: boolean;
   /** In how many ms the first timer of the program is due, as of the last rest. */
   readonly nextTimerMs: number;
@@ -29,7 +29,7 @@ export function whyFenceStopsClock({ whyNot, refused }: Fence): string | undefin
   return why && `${why}: keep all data in {dir}, or set "longSkips": true if your jobs may delete all old data there`;
 }
 
-export const virtualPace = (followers: Followers, fence: Fence): Pace => ({
+export const virtualTimeSource = (followers: Followers, fence: Fence): TimeSource => ({
   isVirtual: true,
   get nextTimerMs() {
     return followers.nextDeadline - followers.clock.now;
@@ -54,7 +54,7 @@ const LOOK_MS = 50;
 const BUSY_LOOK_MS = 20;
 
 /** The program counts as being at rest while none of its processes uses a processor, or waits for one. */
-export const realPace = (isComputing: () => boolean, pause: (ms: number) => Promise<void>): Pace => ({
+export const realTimeSource = (isComputing: () => boolean, pause: (ms: number) => Promise<void>): TimeSource => ({
   isVirtual: false,
   nextTimerMs: Infinity,
   timers: [],

@@ -5,7 +5,7 @@
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { parsePoint } from '../history/points.ts';
 import { hasPassed, type RunSummary } from './run.ts';
-import { isReached, type Node } from './tree/tree.ts';
+import { gotAllItsFaults, type ScheduleWithRun } from './tree/tree.ts';
 
 const MAX_DIFFERENCES = 3;
 
@@ -16,9 +16,9 @@ const lastConcurrentRequestOf = (schedule: FaultSchedule): string | undefined =>
   parsePoint(schedule.at(-1)?.at ?? '').companion;
 
 /** Returns the line, or undefined if no similar schedule passes, or if that is the run without faults and nothing differs. */
-export function comparisonWithNearestPass(
-  failing: Node<RunSummary>,
-  nodes: readonly Node<RunSummary>[],
+export function comparisonWithSimilarPassingRun(
+  failing: ScheduleWithRun<RunSummary>,
+  nodes: readonly ScheduleWithRun<RunSummary>[],
 ): string | undefined {
   /** `deeds` has the writes of each action, and a run with faults has only one action. `polled` has the writes that the idle program repeats. */
   const [action = '', here = []] = Object.entries(failing.run.deeds)[0] ?? [];
@@ -40,12 +40,12 @@ export function comparisonWithNearestPass(
 function nearestPassing(
   schedule: FaultSchedule,
   action: string,
-  nodes: readonly Node<RunSummary>[],
-): Node<RunSummary> | undefined {
-  const passing = nodes.filter((node) => isReached(node) && hasPassed(node.run) && action in node.run.deeds);
+  nodes: readonly ScheduleWithRun<RunSummary>[],
+): ScheduleWithRun<RunSummary> | undefined {
+  const passing = nodes.filter((node) => gotAllItsFaults(node) && hasPassed(node.run) && action in node.run.deeds);
   const earlierFaults = withoutLastFault(schedule);
   const companion = lastConcurrentRequestOf(schedule);
-  const sendsSameRequest = (other: Node<RunSummary>) =>
+  const sendsSameRequest = (other: ScheduleWithRun<RunSummary>) =>
     companion !== undefined &&
     lastConcurrentRequestOf(other.schedule) === companion &&
     withoutLastFault(other.schedule) === earlierFaults;

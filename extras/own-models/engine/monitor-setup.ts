@@ -6,7 +6,7 @@ import type { PartyObservation, StateCondition } from '../../../model/system/mod
 import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { MonitorSettings, Property } from '../../../properties/property.ts';
 
-export interface Judging {
+export interface MonitorSetup {
   readonly properties: readonly Property[];
   readonly judgement: MonitorSettings;
   /** Monitors keep a state for each of these children. */

@@ -11,12 +11,19 @@ import { property } from '../../../properties/registry.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { isTerminal } from './a2a-client.ts';
 import { CompensationAsker } from './asking.ts';
-import { type AgentCase, type AgentStep, begin, CANCELED, CARD_FOLLOWS, SEEN_BY_THE_PROBE } from './cases/case.ts';
+import {
+  type AgentCase,
+  type AgentStep,
+  begin,
+  CANCELED,
+  CARD_IS_LEGAL_SUCCESSOR,
+  SEEN_BY_THE_PROBE,
+} from './cases/case.ts';
 import { ExpectationChecker } from './expectation-checker.ts';
 import { FAULTS } from './generator.ts';
-import { reach } from './moments.ts';
+import { waitForMoment } from './moments.ts';
 import { TaskSequence } from './task-sequence.ts';
-import { TOLERANCE_MS } from './timing.ts';
+import { LATENESS_TOLERANCE_MS } from './timing.ts';
 import type { AgentTrial } from './trial.ts';
 
 const NEEDS_A_PROBE = 'only a probe sees what it is about: give --probe';
@@ -44,11 +51,15 @@ export function notApplicable(
 const BUSY_TASK_COUNT = 8;
 /** This many tasks of a crowd take their steps concurrently. */
 const AT_A_TIME = 24;
-const VERBS_FOR_THE_REPORT: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
+const VERBS_FOR_THE_REPORT: Readonly<Record<string, string>> = {
+  begin: 'orders',
+  cancel: 'cancels',
+  ask: 'asks about',
+};
 
 const hasCrowd = (steps: readonly AgentStep[]): boolean => steps.some((step) => 'steps' in step);
 
-export const isAlone = (each: AgentCase): boolean =>
+export const mustRunAlone = (each: AgentCase): boolean =>
   kills(each) || (each.drawn?.others.length ?? 0) > BUSY_TASK_COUNT || hasCrowd(each.steps);
 
 type GeneratedOptions = AgentCase['drawn'];
@@ -87,9 +98,9 @@ class StepRunner {
       else if (step.do === 'hurry') this.lookForAStall();
       else {
         const { restarts } = trial;
-        if (drawn !== undefined && sequence.isFirst) await injectFault(step, sequence, asking, drawn);
+        if (drawn !== undefined && sequence.isMainSequence) await injectFault(step, sequence, asking, drawn);
         await runAction(step, sequence, asking).catch(this.rethrowUnlessGenerated);
-        if (drawn !== undefined && trial.restarts > restarts) await this.see(CARD_FOLLOWS);
+        if (drawn !== undefined && trial.restarts > restarts) await this.see(CARD_IS_LEGAL_SUCCESSOR);
       }
       const awaited = 'until' in step ? step.until : undefined;
       sequence.timing.moment = awaited === 'when it has ended' ? undefined : awaited;
@@ -104,7 +115,7 @@ class StepRunner {
       );
     const waiting = crowd.slice(-count);
     const acts = steps.flatMap((step) => ('do' in step ? (VERBS_FOR_THE_REPORT[step.do] ?? []) : []));
-    sequence.addToStory(
+    sequence.addToReport(
       'delegator',
       `${acts.join(', ')} ${count} ${isNew ? 'further' : 'of those'} ${count === 1 && isNew ? 'task' : 'tasks'}`,
     );
@@ -122,12 +133,13 @@ class StepRunner {
   }
 
   private async lookForAStop(): Promise<void> {
-    if (!this.checker.hasSeenAStop) await this.runSteps([begin('before any effect'), ...CANCELED]);
-    if (!this.checker.hasSeenAStop) this.missed = NO_CANCEL_TOOK_EFFECT;
+    if (!this.checker.hasCancelStoppedATask) await this.runSteps([begin('before any effect'), ...CANCELED]);
+    if (!this.checker.hasCancelStoppedATask) this.missed = NO_CANCEL_TOOK_EFFECT;
   }
 
   private lookForAStall(): void {
-    if (this.sequence.stallMs > TOLERANCE_MS) this.sequence.timing.doubt('the harness stood still after the cancel');
+    if (this.sequence.stallMs > LATENESS_TOLERANCE_MS)
+      this.sequence.timing.notePossibleMiss('the harness stood still after the cancel');
   }
 
   /** An agent may forget a task by itself (section 6.6 of the extension), though not in a restart. */
@@ -143,11 +155,11 @@ class StepRunner {
     /** Without a probe the check is skipped, but later steps still rely on the time that it would have waited. */
     if (SEEN_BY_THE_PROBE.includes(expectation) && !trial.hasProbe)
       return expectation === 'no effect has come since' ? trial.waitForOpenCalls() : undefined;
-    const { harm, ...seen } = await this.checker.look(expectation);
+    const { harm, ...seen } = await this.checker.checkExpectation(expectation);
     if (trial.failures.length > 0) return;
-    if (!seen.ok) trial.harm = harm;
+    if (!seen.ok) trial.damageReason = harm;
     trial.check({ clause, ...seen });
-    if (!seen.ok) this.sequence.blame(seen.saw);
+    if (!seen.ok) this.sequence.addViolationToReport(seen.saw);
   }
 
   /** A generated schedule goes on if its task ends sooner than planned: every later step is right for that task too. */
@@ -156,7 +168,7 @@ class StepRunner {
   };
 }
 
-export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTrial): Promise<void> {
+export async function runAgentCase({ id: name, steps, drawn }: AgentCase, trial: AgentTrial): Promise<void> {
   const { extension } = trial.card;
   const first = new TaskSequence(trial);
   first.hasOddIds = drawn?.hasOddIds === true;
@@ -210,8 +222,8 @@ async function injectFault(
   const send = async (): Promise<void> => {
     if (isQuestion) return asking.ask('as it should be');
     sequence.cancels++;
-    sequence.addToStory('delegator', 'cancels the task, and does not read the answer');
-    await trial.client.cancel(trial.card.address, sequence.taskId, sequence.revocation('right'));
+    sequence.addToReport('delegator', 'cancels the task, and does not read the answer');
+    await trial.client.cancel(trial.card.address, sequence.taskId, sequence.cancelMetadata('right'));
   };
   const sent = Promise.all(Array.from({ length: isConcurrent === true ? 3 : 1 }, send));
   await (fault === 'kill-during' ? Promise.race([sent, sleep(trial.longestCallMs / 4)]) : sent);
@@ -229,7 +241,7 @@ async function checkUndone(sequence: TaskSequence): Promise<void> {
   const left = (await appliedEffects(sequence)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
   const saw = `the canceled task has left ${left.join(', ') || 'nothing'} standing`;
   sequence.trial.check({ clause: 'A2A-UNDONE', ok: left.length === 0, saw, mayBeLate: true });
-  if (left.length > 0) sequence.blame(saw);
+  if (left.length > 0) sequence.addViolationToReport(saw);
 }
 
 async function warnOfAppliedEffects(sequence: TaskSequence): Promise<void> {
@@ -238,8 +250,8 @@ async function warnOfAppliedEffects(sequence: TaskSequence): Promise<void> {
   const { state = 'canceled' } = (await sequence.poll(sequence.tasks[0])) ?? {};
   if (state !== 'canceled') return;
   const left = (await appliedEffects(sequence)).map(({ reference }) => reference);
-  if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
-  trial.story.warn(`still has ${left.join(', ')}`);
+  if (left.length === 0) return void trial.reportEvents.addEvent('world', 'has nothing left of the task', 'effect');
+  trial.reportEvents.warn(`still has ${left.join(', ')}`);
   const text = `after the cancel ${left.join(', ')} still ${left.length === 1 ? 'stands' : 'stand'}`;
   trial.caseWarning = remark('left-standing', text);
   trial.left = left;
@@ -258,14 +270,14 @@ function runAction(
 ): Promise<void> {
   switch (step.do) {
     case 'begin':
-      return sequence.begin().then(() => reach(sequence, step.until));
+      return sequence.begin().then(() => waitForMoment(sequence, step.until));
     case 'cancel':
       sequence.timing.beforeCancel();
       return step.data === 'right, unless it has failed' ? sequence.cancelUnlessFailed() : sequence.cancel(step.data);
     case 'kill':
       return step.when === 'now' ? killNow(sequence) : asking.killInTheReversal(step.when === 'in the second reversal');
     case 'wait':
-      return reach(sequence, step.until);
+      return waitForMoment(sequence, step.until);
     case 'ask':
       return asking.ask(step.question);
   }

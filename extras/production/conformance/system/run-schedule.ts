@@ -60,21 +60,21 @@ export class SystemRun {
 
   async run(): Promise<void> {
     const { trial, deployment, scenario, bystanders } = this;
-    deployment.schedules++;
+    deployment.schedulesRun++;
     try {
-      if (scenario.crowd !== undefined) await bystanders.pass();
-      if (trial.isBroken) return;
+      if (scenario.crowd !== undefined) await bystanders.runAllToEnd();
+      if (trial.hasViolation) return;
       deployment.listener = this.network;
-      if (scenario.hanging !== undefined) await bystanders.hang();
+      if (scenario.hanging !== undefined) await bystanders.startHanging();
       await stage(deployment, this.composites);
       deployment.lastAsked = 'coordinator.effectuate';
-      trial.isClean = await this.untilClosed();
-      if (!trial.isBroken) this.checkEnd();
-      if (!trial.isBroken && scenario.crowd !== undefined) await bystanders.checkKept();
+      trial.hasEndedCleanly = await this.untilClosed();
+      if (!trial.hasViolation) this.checkEnd();
+      if (!trial.hasViolation && scenario.crowd !== undefined) await bystanders.checkStillKnown();
     } finally {
       deployment.listener = undefined;
-      bystanders.letGo();
-      trial.conclude(scenario.crowd ?? 0);
+      bystanders.endWithheldCalls();
+      trial.turnViolationsIntoChecks(scenario.crowd ?? 0);
     }
   }
 
@@ -82,18 +82,19 @@ export class SystemRun {
   private async untilClosed(): Promise<boolean> {
     const { trial, network, composites, ttlMs } = this;
     const notBefore = this.scenario.lingers ? trial.now() + ttlMs * TIMES.outage : 0;
-    network.healsAt = trial.now();
+    network.faultsEndAt = trial.now();
     for (;;) {
       const began = trial.now();
       const isSeen = await this.pollAll();
       const hasOpenPromise = composites.some((each) => each.hasOpenPromise);
       /** After a failure the run goes on while promises are open, since their ends show the damage. */
-      if (trial.isBroken && !hasOpenPromise) return false;
+      if (trial.hasViolation && !hasOpenPromise) return false;
       if (!hasOpenPromise && network.open.size === 0) network.isCoordinatorAway = false;
       const isRunning = this.supervise();
-      const isQuiet = isSeen && isRunning && network.open.size === 0 && began >= Math.max(network.healsAt, notBefore);
+      const isQuiet =
+        isSeen && isRunning && network.open.size === 0 && began >= Math.max(network.faultsEndAt, notBefore);
       if (isQuiet && composites.every(isClosed)) return true;
-      if (began > network.healsAt + 2 * ttlMs + trial.closeMs) {
+      if (began > network.faultsEndAt + 2 * ttlMs + trial.closeMs) {
         const { hanging: count } = this.scenario;
         for (const { to } of count === undefined ? [] : [...network.open].slice(0, 1))
           trial.fail(
@@ -102,7 +103,7 @@ export class SystemRun {
             reason('system/behind-hanging', { party: to.name, count: count ?? 0 }),
             true,
           );
-        if (trial.isBroken) return false;
+        if (trial.hasViolation) return false;
         for (const { to, method } of network.open)
           throw failed(`${method} of ${to.name}`, `${to.name} has not answered ${method} by the end of limits.closeMs`);
         if (isSeen) return false;
@@ -119,16 +120,19 @@ export class SystemRun {
     await Promise.all(composites.map((each) => this.askCoordinator(each)));
     const began = this.trial.now();
     const answered = await Promise.all([
-      ...deployment.sinks.map((sink) => probes.look(sink)),
+      ...deployment.sinks.map((sink) => probes.readSink(sink)),
       ...composites.map(async (each) => {
         const before = each.log;
         if (each.claimed === undefined) return true;
-        return each.logSaid(await deployment.send(deployment.member('log'), 'log.read', each.register), before);
+        return each.recordLogResponse(
+          await deployment.send(deployment.member('log'), 'log.read', each.register),
+          before,
+        );
       }),
     ]);
     if (probes.failure !== undefined && !this.network.hasKilledStore) throw probes.failure;
     if (answered.includes(false)) return false;
-    for (const each of composites) each.confirm(began);
+    for (const each of composites) each.recordClaimedOutcome(began);
     return true;
   }
 
@@ -136,7 +140,7 @@ export class SystemRun {
     const coordinator = this.deployment.member('coordinator');
     if (composite.isAccepted) {
       const answer = await this.deployment.send(coordinator, 'coordinator.receipt', composite.register);
-      if (answer.kind === 'result') composite.receipt(answer.result);
+      if (answer.kind === 'result') composite.noteClaimedOutcome(answer.result);
       return;
     }
     const answer = await this.deployment.send(coordinator, 'coordinator.effectuate', composite.given);
@@ -157,7 +161,7 @@ export class SystemRun {
     for (const member of waiting) {
       const { name, exit, lastWords } = member;
       if (name === 'coordinator' && network.isCoordinatorAway) continue;
-      network.healsAt = Math.max(network.healsAt, this.trial.now());
+      network.faultsEndAt = Math.max(network.faultsEndAt, this.trial.now());
       if (this.restarting.has(member)) continue;
       if (exit !== undefined && !network.hasKilledStore) throw failed(`run of ${name}`, `${name} ${exit}${lastWords}`);
       if (exit !== undefined) network.recordForAll(name, { type: 'crashed' });
@@ -183,7 +187,7 @@ export class SystemRun {
       const { children, outcome, isAltered, hasOpenPromise } = composite;
       /** Without a coordinator, only a promise has to end. */
       if (coordinator === 'gone' && !hasOpenPromise) continue;
-      if (this.outlastsTimers || trial.isClean)
+      if (this.outlastsTimers || trial.hasEndedCleanly)
         composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator });
       for (const { sink } of children.filter(({ isReserved, end }) => isReserved && end === 'fresh'))
         trial.fail(
@@ -196,7 +200,7 @@ export class SystemRun {
       const saw =
         `without a fault, the receipt says ${outcome ?? 'no outcome'} ${composite.claimed?.code ?? ''}`.trim();
       const ok = outcome === 'EFFECTUATED';
-      const why = ok ? undefined : whyNoEffect(trial.stepsOf(composite.register.compositeId), this.scenario);
+      const why = ok ? undefined : whyNoEffect(trial.observationsOf(composite.register.compositeId), this.scenario);
       trial.check({ clause: 'SYSTEM-PROGRESS', ok, saw, reason: why, mayBeLate: true });
     }
   }

@@ -15,7 +15,7 @@ import type { RunRequest } from './job.ts';
 import { hasPassed, type RunSummary } from './run.ts';
 
 /** Returns the first run that does not pass. If all pass, it returns the plain run, from whose points longer schedules grow. */
-export async function runWithSequels(runRequest: RunRequest, runOnce: RunOnce): Promise<RunSummary | undefined> {
+export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce): Promise<RunSummary | undefined> {
   const { schedule } = runRequest;
   const plain = await runOnce(runRequest);
   if (plain === undefined || !hasPassed(plain) || plain.struck.length < schedule.length) return plain;
@@ -30,21 +30,23 @@ export async function runWithSequels(runRequest: RunRequest, runOnce: RunOnce): 
   if (schedule.some(({ fault }) => fault === 'time-passes')) return joinRuns(plain, [plain, ...variants.values()]);
 
   const isPatient = plain.mayAskLater === true;
-  const answered = isPatient ? await runOnce({ ...runRequest, isPatient }) : plain;
+  const answered = isPatient ? await runOnce({ ...runRequest, retriesAfterLongPauses: isPatient }) : plain;
   if (answered === undefined || !hasPassed(answered)) return answered;
 
   const runs = [answered, ...variants.values()];
   /** A client that goes on must learn the outcome of each accepted request. */
   const variant = 'a repeat of the accepted request';
   const sequels = new Set([answered, variants.get(variant)].flatMap((run) => run?.sequels ?? []));
-  const late = [...sequels].map((sequel): RunRequest => ({ ...runRequest, sequel, isPatient, variant }));
+  const late = [...sequels].map(
+    (sequel): RunRequest => ({ ...runRequest, followUpAction: sequel, retriesAfterLongPauses: isPatient, variant }),
+  );
   const early = (plain.earlySequels ?? []).map(
-    (sequel): RunRequest => ({ ...runRequest, sequel, isSequelEarly: true, variant }),
+    (sequel): RunRequest => ({ ...runRequest, followUpAction: sequel, isFollowUpEarly: true, variant }),
   );
   for (const withSequel of schedule.length === 1 ? [...late, ...early] : []) {
     const first = await runOnce(withSequel);
-    const needsPatience = !withSequel.isPatient && hasPassed(first) && first?.mayAskLater === true;
-    const run = needsPatience ? await runOnce({ ...withSequel, isPatient: true }) : first;
+    const needsPatience = !withSequel.retriesAfterLongPauses && hasPassed(first) && first?.mayAskLater === true;
+    const run = needsPatience ? await runOnce({ ...withSequel, retriesAfterLongPauses: true }) : first;
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }

@@ -3,7 +3,7 @@
  * and moves the clock whenever no call is waiting, until every composite has ended or is overdue. Then it offers a last fault (`afterwards`), and lets another
  * hour pass to catch late mistakes. `runUntilDone` is the main loop, and `closure` checks the deadlines.
  *
- * `incarnations` starts and calls the coordinator's process: `pullPlug` kills it, and `mustAnswer` throws on an error response. `injector.at` returns the fault
+ * `incarnations` starts and calls the coordinator's process: `killAtOnce` kills it, and `mustAnswer` throws on an error response. `injector.at` returns the fault
  * that the schedule has at a fault point. A composite with a `defect` is invalid, so the coordinator must refuse it.
  */
 
@@ -13,13 +13,13 @@ import { CouldNotRun, NotReached } from '../../../../conformance/io/could-not-ru
 import { clearInterval, setInterval } from '../../../../conformance/io/timers.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
 import { explainViolation } from './clauses.ts';
-import { Closure, UNDISTURBED_MS } from './closure.ts';
+import { ClosureChecker, FAULT_FREE_LIMIT_MS } from './closure.ts';
 import { type CoordinatorFault, type CoordinatorFaultName, FAULTS } from './faults.ts';
 import { hasReturned } from './history.ts';
 import { CoordinatorNetwork } from './network.ts';
 import { PersistentFaults } from './persistent-faults.ts';
-import { AFTER_SPLIT, noteReceipt } from './receipts.ts';
-import { type CoordinatorScenario, CROWD_FROM, crowdOf, issue } from './scenario.ts';
+import { checkAndRecordReceipt, STATES_AFTER_SPLIT } from './receipts.ts';
+import { buildEffectuateParams, type CoordinatorScenario, crowdOf, FIRST_CROWD_NUMBER } from './scenario.ts';
 import { type CoordinatorCall, SimulatedComposite } from './simulated-composite.ts';
 import type { CoordinatorTrial } from './trial.ts';
 import { whyRefused } from './wrong-steps.ts';
@@ -43,7 +43,7 @@ export class CoordinatorRun {
   private readonly began: number;
   private readonly outageMs: number;
   private readonly persistentFaults: PersistentFaults;
-  private readonly closure: Closure;
+  private readonly closure: ClosureChecker;
   private idleMinutes = 0;
   private hasBlockedOnHarness = false;
   /** How many compensations the coordinator had asked for at the last step of the clock. */
@@ -59,8 +59,8 @@ export class CoordinatorRun {
     this.began = now();
     this.outageMs = scenario.outageMs ?? 40_000;
     this.network = new CoordinatorNetwork(now, this.outageMs);
-    this.closure = new Closure(trial, this.network);
-    trial.shownFrom = recorder.trace.length;
+    this.closure = new ClosureChecker(trial, this.network);
+    trial.scheduleStartIndex = recorder.trace.length;
     const name = `${trial.name.slice(-60)}.${session.composites.length}`;
     const specs = [...scenario.composites, ...crowdOf(scenario)];
     const labels = specs.map(({ n }) => `${name}.composite-${n}`);
@@ -68,12 +68,12 @@ export class CoordinatorRun {
       const compositeId = labels[index] ?? '';
       const say: SimulatedComposite['say'] = (role, body, child) => {
         /** The observations of a crowd are not recorded, since they would bury those that matter. */
-        if (spec.n >= CROWD_FROM) return -1;
+        if (spec.n >= FIRST_CROWD_NUMBER) return -1;
         const about = child === undefined ? { compositeId } : { compositeId, childId: child.name };
         recorder.record(now() - this.began, role, about, body);
         return recorder.trace.length - 1;
       };
-      return new SimulatedComposite(spec, issue(spec, name, now()), say, now);
+      return new SimulatedComposite(spec, buildEffectuateParams(spec, name, now()), say, now);
     });
     this.composites = all;
     for (const each of all) each.all = all;
@@ -83,13 +83,14 @@ export class CoordinatorRun {
       return composite && explainViolation(property, last, composite);
     };
     const { incarnations } = trial;
-    trial.interruption = () => (incarnations.isAnswering(INTERRUPTIBLE) ? () => incarnations.pullPlug() : undefined);
+    trial.interruption = () => (incarnations.isAnswering(INTERRUPTIBLE) ? () => incarnations.killAtOnce() : undefined);
     session.listener = {
       fail: (...args) => trial.fail(...args),
       warn: (what) => trial.remark('outside-contract', what),
       called: (call) => {
         if (!all.includes(call.composite) || this.hasBlockedOnHarness) return undefined;
-        if (call.composite.spec.defect !== undefined) this.failForNotRefusing(call.composite, `it calls ${call.method} for`);
+        if (call.composite.spec.defect !== undefined)
+          this.failForNotRefusing(call.composite, `it calls ${call.method} for`);
         if (call.method === 'log.cas' && call.value === 'COMMIT') this.checkLogs(call.composite);
         return this.network.arrived(call);
       },
@@ -102,7 +103,8 @@ export class CoordinatorRun {
 
   private get accepted(): readonly SimulatedComposite[] {
     return this.composites.filter(
-      ({ spec, givenAt, isResting }) => spec.defect === undefined && givenAt !== undefined && !isResting,
+      ({ spec, givenAt, isPollingSuspended: isResting }) =>
+        spec.defect === undefined && givenAt !== undefined && !isResting,
     );
   }
 
@@ -136,27 +138,28 @@ export class CoordinatorRun {
   }
 
   async run(): Promise<void> {
-    await this.toTheEnd().finally(() => this.closure.conclude());
+    await this.toTheEnd().finally(() => this.closure.reportDeferredFailure());
   }
 
   private async toTheEnd(): Promise<void> {
     const { trial } = this;
-    trial.isClean = false;
+    trial.hasEndedCleanly = false;
     await this.submitDue();
     await this.runUntilDone();
-    if (await this.offerFaultBetweenCalls('afterwards', ['repeat', 'kill', 'kill-repeat', 'kill-long'])) await this.runUntilDone();
+    if (await this.offerFaultBetweenCalls('afterwards', ['repeat', 'kill', 'kill-repeat', 'kill-long']))
+      await this.runUntilDone();
     if (trial.failures.length > 0) return;
     this.resumePolling();
     await this.passTime(60 * MINUTE);
     await this.runUntilDone();
     this.resumePolling();
     if (trial.failures.every(({ mayBeLate }) => mayBeLate !== true))
-      for (const each of this.accepted) this.closure.end(each);
-    trial.isClean = this.network.open.length === 0;
+      for (const each of this.accepted) this.closure.checkAtEnd(each);
+    trial.hasEndedCleanly = this.network.open.length === 0;
   }
 
   private resumePolling(): void {
-    for (const each of this.composites) each.isResting = false;
+    for (const each of this.composites) each.isPollingSuspended = false;
   }
 
   private checkLogs({ children, history }: SimulatedComposite): void {
@@ -183,7 +186,9 @@ export class CoordinatorRun {
 
   private async submit(composite: SimulatedComposite): Promise<void> {
     if (composite.states.size > 0) composite.history.lastDisruption = 'repeat';
-    const answer = await this.unlessPowerCut(this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given));
+    const answer = await this.unlessPowerCut(
+      this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given),
+    );
     if (answer === undefined) {
       await this.restart({}, composite);
       return this.submit(composite);
@@ -252,13 +257,15 @@ export class CoordinatorRun {
     network.round++;
     for (const composite of asked.filter(({ spec }) => spec.defect === undefined)) {
       const { compositeId, compositeDigest } = composite.given;
-      const answer = await this.awaitOrFailIfBlocked(incarnations.ask('coordinator.receipt', { compositeId, compositeDigest }));
+      const answer = await this.awaitOrFailIfBlocked(
+        incarnations.ask('coordinator.receipt', { compositeId, compositeDigest }),
+      );
       if (answer.kind !== 'answered') composite.state = undefined;
-      else noteReceipt(composite, answer.result, (...args) => trial.fail(...args));
+      else checkAndRecordReceipt(composite, answer.result, (...args) => trial.fail(...args));
       const isReversing = network.open.some(
         (call) => call.composite === composite && call.method === 'sink.compensate',
       );
-      if (isReversing && !AFTER_SPLIT.includes(composite.state ?? 'UNKNOWN'))
+      if (isReversing && !STATES_AFTER_SPLIT.includes(composite.state ?? 'UNKNOWN'))
         trial.fail(
           'CEF-COO-13',
           `it sends C' while its receipt says ${composite.state}`,
@@ -274,9 +281,9 @@ export class CoordinatorRun {
   ): CoordinatorFaultName | undefined {
     if (call?.composite.isOfCrowd === true) return undefined;
     const possible = faults.filter((each) => this.trial.cannotCrash === null || FAULTS[each].kills !== true);
-    const fault = this.injector.at(point, possible) ?? this.persistentFaults.once(point, possible, call);
+    const fault = this.injector.at(point, possible) ?? this.persistentFaults.faultAtFirstTry(point, possible, call);
     if (fault !== undefined) this.idleMinutes = 0;
-    return fault ?? this.persistentFaults.always(possible);
+    return fault ?? this.persistentFaults.logReplyFault(possible);
   }
 
   /** Offers faults at a point between calls, and returns whether one was injected. */
@@ -285,14 +292,14 @@ export class CoordinatorRun {
     const fault = name && FAULTS[name];
     if (fault?.kills === true) await this.restart(fault);
     if (fault?.repeats === true)
-      for (const composite of this.accepted) if (this.closure.isKept(composite)) await this.submit(composite);
+      for (const composite of this.accepted) if (this.closure.mustKeepReceipt(composite)) await this.submit(composite);
     return fault !== undefined;
   }
 
   /** Kills and restarts the coordinator. `unanswered` is a composite whose submission was interrupted, so that the coordinator need not know it. */
   private async restart({ staysDown }: Partial<CoordinatorFault>, unanswered?: SimulatedComposite): Promise<void> {
     const { session, incarnations } = this.trial;
-    incarnations.pullPlug();
+    incarnations.killAtOnce();
     for (const { exchange } of this.network.open) exchange.isLost ??= true;
     this.network.open = [];
     this.network.tries.clear();
@@ -353,10 +360,15 @@ export class CoordinatorRun {
       }
       const { accepted } = this;
       for (const composite of accepted) closure.checkBounds(composite, accepted.length === 1);
-      for (const each of accepted) each.isResting = each.isOfCrowd && closure.isOver(each, this.idleMinutes);
+      for (const each of accepted)
+        each.isPollingSuspended = each.isOfCrowd && closure.expectsNothingMore(each, this.idleMinutes);
       if (trial.failures.length > 0) return;
       if (await this.submitDue()) continue;
-      if (this.unsubmitted.length === 0 && this.accepted.every((each) => closure.isOver(each, this.idleMinutes))) return;
+      if (
+        this.unsubmitted.length === 0 &&
+        this.accepted.every((each) => closure.expectsNothingMore(each, this.idleMinutes))
+      )
+        return;
       if (idle++ < 2 && (await this.offerFaultBetweenCalls('waiting', ['kill']))) continue;
       const ms = this.nextStep();
       if (ms === undefined) return;
@@ -375,13 +387,13 @@ export class CoordinatorRun {
       ...empty.map(({ given }) => given.deadlineAt),
       ...this.unsubmitted.map((each) => this.dueAt(each)),
     ].filter((time) => time > now);
-    const isAborting = (each: SimulatedComposite) => each.seen.deadline && now < this.closure.abortBy(each);
-    const young = this.accepted.map(({ givenAt = now }) => now - givenAt).filter((age) => age < UNDISTURBED_MS);
+    const isAborting = (each: SimulatedComposite) => each.seen.deadline && now < this.closure.abortDueAt(each);
+    const young = this.accepted.map(({ givenAt = now }) => now - givenAt).filter((age) => age < FAULT_FREE_LIMIT_MS);
     if (young.length > 0 || empty.some(isAborting))
       return Math.min(SECOND, ...young.map((age) => SECOND - (age % SECOND)), ...coming.map((time) => time - now));
     /** Each further attempt at C' gets its own time. */
-    if (network.attempts > this.attempts) this.idleMinutes = 0;
-    this.attempts = network.attempts;
+    if (network.compensationsRequested > this.attempts) this.idleMinutes = 0;
+    this.attempts = network.compensationsRequested;
     if (coming.length === 0) return this.idleMinutes++ < MAX_MINUTES ? MINUTE : undefined;
     this.idleMinutes = 0;
     const next = Math.min(...coming) - now;

@@ -11,7 +11,7 @@ import { NotApplicable, NotJudged } from '../../../../../conformance/io/could-no
 import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
 import type { LogViolation } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
-import { COORDINATOR, HISTORY_CLAUSES, type LogCase, type LogCaseContext, parties } from './context.ts';
+import { COORDINATOR, coordinatorsAndChildren, HISTORY_CLAUSES, type LogCase, type LogCaseContext } from './context.ts';
 import { cutAtSyncs, cutsOfAWrite } from './power-cuts.ts';
 
 const HINT_SYNC = 'answer a write only once the decision is on disk: see the settings that `finality doctor log` names';
@@ -27,16 +27,16 @@ const POLL_MS = 100;
 /** Lets parties race on several registers while `injectFault` runs. */
 async function amidRaces(context: LogCaseContext, injectFault: () => Promise<void>): Promise<void> {
   const { trial } = context;
-  const who = parties(8);
-  const registers = Array.from({ length: 8 }, () => trial.register());
-  await trial.duringTrouble(async () => {
+  const who = coordinatorsAndChildren(8);
+  const registers = Array.from({ length: 8 }, () => trial.newRegister());
+  await trial.duringFault(async () => {
     const races = registers.map(async (register, index) => {
       await sleep(index * 15);
       await Promise.all([context.write(who, register), context.read(who.slice(0, 4), register)]);
     });
     await Promise.all([injectFault(), ...races]);
   });
-  await context.settle(parties(3), registers);
+  await context.recordFinalState(coordinatorsAndChildren(3), registers);
 }
 
 /** Reports violations as lost durability. No write before the crash was contested, so only the crash can have changed a decision. */
@@ -56,7 +56,10 @@ const networkOf = ({ server }: LogTrial): ServerNetwork => {
 };
 
 /** A fault of the proxy shows nothing if the log has reached its store by another way. */
-export async function throughProxy(network: Pick<ServerNetwork, 'carried'>, work: () => Promise<void>): Promise<void> {
+export async function requireProxyTraffic(
+  network: Pick<ServerNetwork, 'carried'>,
+  work: () => Promise<void>,
+): Promise<void> {
   const before = network.carried;
   await work();
   if (network.carried === before)
@@ -67,7 +70,7 @@ export async function throughProxy(network: Pick<ServerNetwork, 'carried'>, work
 
 function amidNetworkFault(context: LogCaseContext, fault: (network: ServerNetwork) => Promise<void>): Promise<void> {
   const network = networkOf(context.trial);
-  return throughProxy(network, () => amidRaces(context, () => fault(network)));
+  return requireProxyTraffic(network, () => amidRaces(context, () => fault(network)));
 }
 
 /**
@@ -88,7 +91,7 @@ function standbyCommand({ server }: LogTrial, command: 'cut' | 'failover'): () =
 
 /** Waits until the standby shows a decision of the primary. It returns null then, or else the standby's last response. Call it only within `duringFault`. */
 async function standbyLags(trial: LogTrial): Promise<string | null> {
-  const register = trial.register();
+  const register = trial.newRegister();
   const until = preciseTime() + REPLICATED_MS;
   await trial.write(COORDINATOR, register, 'COMMIT');
   networkOf(trial).lead('standby');
@@ -109,7 +112,7 @@ async function standbyLags(trial: LogTrial): Promise<string | null> {
   }
 }
 
-export const TROUBLE_CASES: readonly LogCase[] = [
+export const LOG_FAULT_CASES: readonly LogCase[] = [
   {
     id: 'crash-keeps-decisions',
     title: 'The log is killed right after it has answered a write, and started again.',
@@ -118,12 +121,12 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     hint: HINT_SYNC,
     async run(context) {
       const { trial } = context;
-      const registers = Array.from({ length: 6 }, () => trial.register());
+      const registers = Array.from({ length: 6 }, () => trial.newRegister());
       for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
-      await trial.duringTrouble(() => trial.crash());
+      await trial.duringFault(() => trial.crash());
       for (const register of registers) await trial.read({ name: 'child-1', role: 'child' }, register);
-      await context.settle(parties(3), registers);
-      checkDurable(context, context.judge());
+      await context.recordFinalState(coordinatorsAndChildren(3), registers);
+      checkDurable(context, context.checkHistory());
     },
   },
   {
@@ -135,7 +138,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     async run(context) {
       await amidRaces(context, () => sleep(40).then(() => context.trial.crash()));
       /** Racing writers can violate the same rules without a crash, so a violation here is not blamed on durability. */
-      if (context.judge().length === 0) checkDurable(context, []);
+      if (context.checkHistory().length === 0) checkDurable(context, []);
     },
   },
   {
@@ -147,7 +150,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     hint: HINT_SYNC,
     async run(context) {
       await cutAtSyncs(context, cutsOfAWrite(context.trial));
-      checkDurable(context, context.judge());
+      checkDurable(context, context.checkHistory());
     },
   },
   {
@@ -158,7 +161,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     notFor: needsNetwork,
     async run(context) {
       const { trial } = context;
-      const registers = Array.from({ length: 4 }, () => trial.register());
+      const registers = Array.from({ length: 4 }, () => trial.newRegister());
       const network = networkOf(trial);
       const loseReplies = async () => {
         for (const register of registers) {
@@ -168,12 +171,12 @@ export const TROUBLE_CASES: readonly LogCase[] = [
           network.cut();
           network.become('open');
           await written;
-          await context.write(parties(3), register);
+          await context.write(coordinatorsAndChildren(3), register);
         }
       };
-      await throughProxy(network, () => trial.duringTrouble(loseReplies));
-      await context.settle(parties(3), registers);
-      context.judge();
+      await requireProxyTraffic(network, () => trial.duringFault(loseReplies));
+      await context.recordFinalState(coordinatorsAndChildren(3), registers);
+      context.checkHistory();
     },
   },
   {
@@ -189,7 +192,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
           network.cut();
         }
       });
-      context.judge();
+      context.checkHistory();
     },
   },
   {
@@ -205,7 +208,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
         await sleep(PAUSE_MS);
         network.become('open');
       });
-      context.judge();
+      context.checkHistory();
     },
   },
   {
@@ -243,11 +246,11 @@ export const TROUBLE_CASES: readonly LogCase[] = [
       const { trial } = context;
       const network = networkOf(trial);
       const cut = standbyCommand(trial, 'cut');
-      const registers = [trial.register(), trial.register()];
-      const lag = await trial.duringTrouble(() => standbyLags(trial));
+      const registers = [trial.newRegister(), trial.newRegister()];
+      const lag = await trial.duringFault(() => standbyLags(trial));
       /** Silence after the cut is a right answer only from a node that spoke before it. */
       if (lag !== null) throw new NotJudged(`the standby does not show a decision even before it is cut off: ${lag}`);
-      await trial.duringTrouble(async () => {
+      await trial.duringFault(async () => {
         await cut();
         for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
         network.lead('standby');
@@ -255,8 +258,8 @@ export const TROUBLE_CASES: readonly LogCase[] = [
         network.lead('primary');
         await trial.server?.standby?.heal?.();
       });
-      await context.settle(parties(3), registers);
-      context.judge();
+      await context.recordFinalState(coordinatorsAndChildren(3), registers);
+      context.checkHistory();
     },
   },
   {
@@ -268,17 +271,17 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     async run(context) {
       const { trial } = context;
       const failover = standbyCommand(trial, 'failover');
-      const registers = Array.from({ length: 3 }, () => trial.register());
+      const registers = Array.from({ length: 3 }, () => trial.newRegister());
       /** A standby that takes no reads before it is promoted is given the whole time. */
-      await trial.duringTrouble(() => standbyLags(trial));
-      await trial.duringTrouble(async () => {
+      await trial.duringFault(() => standbyLags(trial));
+      await trial.duringFault(async () => {
         await trial.server?.standby?.cut?.();
         for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
         await failover();
         networkOf(trial).lead('standby');
       });
-      await context.settle(parties(3), registers);
-      checkDurable(context, context.judge());
+      await context.recordFinalState(coordinatorsAndChildren(3), registers);
+      checkDurable(context, context.checkHistory());
     },
   },
 ];

@@ -6,7 +6,7 @@ import type { PropertyVerdict } from '../properties/results/verdict.ts';
 
 type ColourFunction = (text: string) => string;
 
-export interface Paint {
+export interface TextColours {
   readonly bold: ColourFunction;
   readonly dim: ColourFunction;
   readonly red: ColourFunction;
@@ -19,12 +19,12 @@ export interface Paint {
 
 const same: ColourFunction = (text) => text;
 
-export const PLAIN: Paint = { bold: same, dim: same, red: same, green: same, yellow: same, cyan: same };
+export const NO_COLOURS: TextColours = { bold: same, dim: same, red: same, green: same, yellow: same, cyan: same };
 
 const MIN_ROOM = 30;
 
 /** The room for text after an indent: `usual`, or less in a narrow terminal. */
-export const roomIn = ({ columns }: Paint, indent: number, usual = 110): number =>
+export const availableWidth = ({ columns }: TextColours, indent: number, usual = 110): number =>
   Math.max(MIN_ROOM, Math.min(usual, (columns || Infinity) - indent));
 
 const COLOUR: Readonly<Record<PropertyVerdict, 'green' | 'red' | 'yellow'>> = {
@@ -34,7 +34,7 @@ const COLOUR: Readonly<Record<PropertyVerdict, 'green' | 'red' | 'yellow'>> = {
   'not judged': 'yellow',
 };
 
-export function verdictBrush(verdict: PropertyVerdict, colours: Paint): ColourFunction {
+export function colourOfVerdict(verdict: PropertyVerdict, colours: TextColours): ColourFunction {
   return colours[COLOUR[verdict]];
 }
 

@@ -18,7 +18,7 @@ interface ReportEvent {
   readonly isWrong: boolean;
 }
 
-export class Story {
+export class ReportEvents {
   private readonly entries: ReportEvent[] = [];
   private readonly now: () => number;
 
@@ -27,12 +27,12 @@ export class Story {
   }
 
   /** Adds an event, and returns its index, which a later event can name as its `cause`. */
-  tell(party: ReportParty, text: string, kind: TimelineEvent['kind'] = 'message', cause?: number): number {
+  addEvent(party: ReportParty, text: string, kind: TimelineEvent['kind'] = 'message', cause?: number): number {
     return this.entries.push({ at: this.now(), party, kind, text, cause, isWrong: false }) - 1;
   }
 
   /** Adds an event that is the agent's violation. */
-  blame(text: string): void {
+  addViolation(text: string): void {
     this.entries.push({ at: this.now(), party: 'agent', kind: 'fault', text, cause: undefined, isWrong: true });
   }
 

@@ -3,12 +3,12 @@
  * run. The machines write into a `RoleWarnings` as they step. At the end it gives warnings, and *blind spots*, which are reasons to refuse a pass: a
  * condition reads something that it can never see.
  *
- * A *plain action* is a function of the user, which the engine never runs. `notesNamed` gives warnings the name by which a report knows them.
+ * A *plain action* is a function of the user, which the engine never runs. `notesOfKind` gives warnings the name by which a report knows them.
  */
 
 import type { AnyStateNode } from 'xstate';
-import type { AmbientSource } from '../../../model/machine/ambient.ts';
-import { type ModelNote, type ModelNoteName, notesNamed } from '../../../model/model-note.ts';
+import type { ClockOrRandom } from '../../../model/machine/ambient.ts';
+import { type ModelNote, type ModelNoteName, notesOfKind } from '../../../model/model-note.ts';
 import type { Model, ModelNetwork } from '../../../model/system/model.ts';
 import type { ContextFields } from './context-fields.ts';
 import { type CrashingRole, crashWarnings } from './crash-warnings.ts';
@@ -18,7 +18,7 @@ const ONLY_THE_NEWEST =
 
 /** Returns the functions by which a model reports the warnings and the first blind spot of all its roles. */
 export function caveatsOf(
-  all: readonly Sightings[],
+  all: readonly RoleWarnings[],
   properties: object,
   { order, repeats, redelivers }: Pick<ModelNetwork, 'order' | 'repeats' | 'redelivers'>,
 ): Required<Pick<Model, 'warnings' | 'blindSpot'>> {
@@ -27,13 +27,13 @@ export function caveatsOf(
     .join();
   const ofNetwork = order === 'fifo' && repeats && redelivers !== true ? [ONLY_THE_NEWEST] : [];
   return {
-    warnings: () => [...all.flatMap((each) => each.warnings(source)), ...notesNamed('older-duplicates', ofNetwork)],
+    warnings: () => [...all.flatMap((each) => each.warnings(source)), ...notesOfKind('older-duplicates', ofNetwork)],
     blindSpot: (isPartial = false) =>
       all.flatMap((each) => [...each.fields.neverAssigned(), ...each.blindSpots(source, isPartial)])[0],
   };
 }
 
-export class Sightings {
+export class RoleWarnings {
   readonly fields: ContextFields;
   readonly plainActions = new Set<string>();
   /** The warnings that are complete sentences already, each with its name. */
@@ -41,16 +41,16 @@ export class Sightings {
   /** It is undefined if the role's parties neither crash nor stop. */
   crashing: CrashingRole | undefined;
   /** The clock or the sources of chance that steps have read, without any sign that their results depend on them. */
-  readonly ambientSources = new Set<AmbientSource>();
+  readonly ambientSources = new Set<ClockOrRandom>();
   /** The first step that has both written something durable and sent. */
   writesAndSends: string | undefined;
   /** The most receivers of one action, if they are too many for a crash to leave every subset of them. */
   widestSend = 0;
   /** The ids of the states that each party has entered, and of those in which a step has ended. */
   readonly reached: ReadonlySet<unknown>[] = [];
-  readonly rested = new Set<string>();
+  readonly statesRestedIn = new Set<string>();
   /** The states and tags that a condition has asked for, as `the state a.b` and `the tag c`. */
-  readonly asked = new Set<string>();
+  readonly askedByConditions = new Set<string>();
   private readonly role: string;
   private readonly nodes: readonly AnyStateNode[];
 
@@ -71,7 +71,7 @@ export class Sightings {
       .map(
         (source) => `${role} reads ${source}, and its steps came out the same with the other values that were tried`,
       );
-    const named = (name: ModelNoteName, texts: readonly string[]) => notesNamed(name, texts, role);
+    const named = (name: ModelNoteName, texts: readonly string[]) => notesOfKind(name, texts, role);
     return [
       ...named('crash-inside-step', widestSend === 0 ? [] : [sampled]),
       ...named('plain-actions', plainActions.size === 0 ? [] : [skipped]),
@@ -91,7 +91,7 @@ export class Sightings {
   blindSpots(source: string, isPartial: boolean): readonly string[] {
     /** If only some schedules were seen, a step may yet end in any state that can be stayed in. */
     const rests = ({ id, always = [] }: AnyStateNode): boolean =>
-      this.rested.has(id) ||
+      this.statesRestedIn.has(id) ||
       (isPartial && !always.some(({ guard, target }) => guard === undefined && target !== undefined));
     const namesOf = ({ path, tags }: AnyStateNode): readonly string[] => [
       `the state ${path.join('.')}`,
@@ -100,9 +100,11 @@ export class Sightings {
     const seen = this.nodes.filter(rests).flatMap(namesOf);
     const words = /\bvalue\b/.test(source) ? source.split(/["'`]/) : [];
     return this.nodes
-      .filter(({ id }) => !this.rested.has(id) && this.reached.some((ids) => ids.has(id)))
+      .filter(({ id }) => !this.statesRestedIn.has(id) && this.reached.some((ids) => ids.has(id)))
       .flatMap((node) =>
-        namesOf(node).filter((name) => !seen.includes(name) && (this.asked.has(name) || words.includes(node.key))),
+        namesOf(node).filter(
+          (name) => !seen.includes(name) && (this.askedByConditions.has(name) || words.includes(node.key)),
+        ),
       )
       .map(
         (name) =>
