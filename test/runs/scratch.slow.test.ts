@@ -14,9 +14,9 @@ const PATIENT = { timeout: 60_000 };
 async function running({ before = '', own = '' }) {
   const script = `
     import { Process } from '${source('conformance/io/launch/process.ts')}';
-    import { Scratch } from '${source('runs/scratch.ts')}';
+    import { TemporaryRunFolder } from '${source('runs/scratch.ts')}';
     ${own}
-    const dataDir = new Scratch().folder();
+    const dataDir = new TemporaryRunFolder().folder();
     const command = "setsid sh -c 'echo $$; exec sleep 600' & exec sleep 600";
     new Process({ command, kind: 'program', dataDir, printed: (pid) => console.log(JSON.stringify([dataDir, Number(pid)])) });`;
   const node = [process.execPath, '--import=tsx', '--input-type=module', '-e', script];

@@ -4,7 +4,7 @@
  * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
  *    concurrent request, which `action-race.ts` sends; it is called a *rival* if it is sent while a call is held.
  * 3. The program gets time for its background work, which may get faults too. Then the run's follow-up is sent, and the horizon passes.
- * 4. Late calls arrive, `runRecoverCommand` runs, and the books are read.
+ * 4. Late calls arrive, `recover` runs, and the books are read.
  *
  * A *follow-up* is the customer's next action after the fault, such as a refund after `pay`. An *early* one is sent before the program's background work is
  * done. The stored fields `sequels` and `earlySequels` list the possible ones. `faults.within(null, …)` runs work without faults. The search runs many

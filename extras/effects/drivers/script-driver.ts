@@ -1,7 +1,7 @@
 /**
  * Drives a script, which is a program that makes its calls and exits. Its exit code or its output is its *claim*, such as
  * `done` or `failed`; `ended` says only that the work is over, and `escalated` hands it to a person. While the claim is `unknown`, as after a kill, the
- * script is started again. Then its worker, late calls and `runRecoverCommand` get their time, and the lists of its own stores are read.
+ * script is started again. Then its worker, late calls and `recover` get their time, and the lists of its own stores are read.
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';

@@ -21,7 +21,7 @@ export async function digestsOf(load: (file: string) => Promise<unknown>) {
     const [kind = '', ...settings] = name.split('; ');
     const changed = Object.fromEntries(settings.map((each) => each.split('=')));
     if (kind !== 'delegator') return model.MACHINE_BUILDERS[kind]({ ...model.REFERENCE.rules, ...changed });
-    return model.builtForDelegation(
+    return model.delegationMachineFromRules(
       { ...model.GATE_FAMILY.reference.rules, ...changed },
       { ...model.ANY_TASK, ...changed },
       kind,
@@ -37,7 +37,7 @@ export async function digestsOf(load: (file: string) => Promise<unknown>) {
     /** Every reaction in every state, and the `definitions` of `draft show --json`. */
     behaviour: (name: string) => {
       const role = roleOf(name);
-      return digest([new model.MachineTable(role).closed(), model.prunedChart(role)]);
+      return digest([new model.MachineTable(role).toCompleteTable(), model.chartWithoutUnreachableParts(role)]);
     },
   };
 }

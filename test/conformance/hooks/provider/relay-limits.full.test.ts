@@ -60,7 +60,8 @@ test('a call that fails without the relay too is blamed, and the controls releas
   const { test, holds } = await serviceWith('wrong reply');
   const run = await test('plain');
   expect(blamedIn(run.result), run.text).toEqual(['reserve hooks/throws']);
-  expect([...holds.values()].map(({ state }) => state)).toEqual(['held', 'void', 'void']);
+  /** The first and the last hold are those of the failed attempt, which is repeated to find its lines of code. */
+  expect([...holds.values()].map(({ state }) => state)).toEqual(['held', 'void', 'void', 'held']);
 });
 
 test('a token in the path of `provider` reaches no output', KNOWN, async () => {
