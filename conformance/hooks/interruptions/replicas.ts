@@ -37,9 +37,14 @@ export async function withOneReplicaOfHooks(trial: HooksTrial, work: () => Promi
   jobs.recountProcesses();
 }
 
-/** Sends the calls of an attempt to the last replica, which the attempt is to kill. The first replica stays, since the ledger has its URL. */
-export async function atReplicaToBeKilled<Result>(trial: HooksTrial, attempt: () => Promise<Result>): Promise<Result> {
-  const result = await trial.driver.fixture.withCallsRoutedTo('last', attempt);
-  await startAllReplicas(trial);
-  return result;
+/**
+ * Sends the calls of an attempt to the last replica, which the attempt is to kill. The first replica stays, since the ledger has its URL. That replica alone
+ * must give definite responses. The balances are compared only when the killed replica is back, since its start may rightly finish what it has left undone.
+ */
+export function atReplicaToBeKilled<Result>(trial: HooksTrial, attempt: () => Promise<Result>): Promise<Result> {
+  return trial.money.comparingAfterwards(async () => {
+    const result = await trial.driver.fixture.withCallsRoutedTo('last', attempt);
+    await startAllReplicas(trial);
+    return result;
+  });
 }

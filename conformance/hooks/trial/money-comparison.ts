@@ -9,7 +9,7 @@
  * This file decides when to compare, and which call to blame. `balance-reader.ts` knows the expected balances and reads the real ones, and
  * `job-retries.ts` decides whether missing money may still be moved by the retry of a job.
  *
- * An `BooksCheck` is a check that resolves with what is wrong, or with undefined. `account.suspect` is the first call that was interrupted since the balance
+ * A `BooksCheck` is a check that resolves with what is wrong, or with undefined. `account.suspect` is the first call that was interrupted since the balance
  * was last right. `balances.undecidedAccounts` has the accounts whose job could not be given all its time.
  */
 
@@ -73,6 +73,7 @@ export class MoneyComparison {
   /** The last move on any account. */
   private lastMove: Move | undefined;
   private isInvariantUnchecked = false;
+  private isPostponed = false;
 
   constructor(parts: Parts) {
     this.parts = parts;
@@ -220,6 +221,16 @@ export class MoneyComparison {
     this.isStopped = wasStopped;
   }
 
+  /** Runs the work, and compares only at its end. Unlike under `withoutComparing`, the ledger is still read to judge a lookup. */
+  async comparingAfterwards<Result>(work: () => Promise<Result>): Promise<Result> {
+    this.isPostponed = true;
+    const result = await work().finally(() => {
+      this.isPostponed = false;
+    });
+    await this.compareAfterCalls();
+    return result;
+  }
+
   private accountOf(order: Order): TestAccount | undefined {
     return this.parts.driver.accounts?.chargeOfOrder(order)?.account;
   }
@@ -243,7 +254,8 @@ export class MoneyComparison {
   private async compare(account: TestAccount, blame?: Blame, when?: string): Promise<void> {
     const { balances, retries } = this.parts;
     const move = this.lastMoves.get(account);
-    if (this.isStopped || move === undefined || !balances.isCertain(account.orders.keys())) return;
+    if (this.isStopped || this.isPostponed) return;
+    if (move === undefined || !balances.isCertain(account.orders.keys())) return;
     const wasRightAfterMove = !this.uncompared.delete(account);
     const check: BooksCheck = () => balances.differenceIn(account);
     const found = await (balances.undecidedAccounts.has(account) ? check() : this.confirmedFinding(check));
@@ -280,7 +292,8 @@ export class MoneyComparison {
   private async checkInvariants(audit: BooksCheck | undefined): Promise<void> {
     const { balances, retries } = this.parts;
     const move = this.lastMove;
-    if (this.isStopped || audit === undefined || move === undefined || !balances.isCertain()) return;
+    if (this.isStopped || this.isPostponed) return;
+    if (audit === undefined || move === undefined || !balances.isCertain()) return;
     this.isInvariantUnchecked = false;
     const wrong = await this.confirmedFinding(audit);
     /** An invariant may rightly wait for the same job as a balance does. */
