@@ -1,6 +1,6 @@
 /**
  * Says which of the user's invariants on the whole books a case may check. The option `always` is one such invariant, and an effects file can have more.
- * Each getter returns an `BooksCheck`, which is a function that resolves with what is wrong, or with undefined. The getter returns undefined if there is
+ * Each getter returns a `BooksCheck`, which is a function that resolves with what is wrong, or with undefined. The getter returns undefined if there is
  * nothing to check.
  */
 import type { BooksCheck } from '../setup/queries.ts';

@@ -1,6 +1,6 @@
 /**
  * Splits an operation of an OpenAPI document that takes its action in its body, such as `{ "step": "CONFIRM" }`, into one operation for each action.
- * `api-document.ts` calls it. Each resulting operation has a `ActionInBody`: the field and the value that ask for its action, which come from an `enum` or
+ * `api-document.ts` calls it. Each resulting operation has an `ActionInBody`: the field and the value that ask for its action, which come from an `enum` or
  * `const` of the schema.
  */
 import type { ActionInBody, ApiOperation, OpenApiNode } from './operations.ts';

@@ -1,6 +1,6 @@
 /**
  * Defines an operation of an OpenAPI document, and guesses from paths what must be sent before it. An operation's *word*, usually the last word of its path, is
- * matched against the patterns of `words.ts`: `hasActionWord(COMMITS)` is true of `POST /payments/{id}/capture`. A `OpenApiNode` is any object of the document.
+ * matched against the patterns of `words.ts`: `hasActionWord(COMMITS)` is true of `POST /payments/{id}/capture`. An `OpenApiNode` is any object of the document.
  */
 import { ABORTS, COMMITS, HOLDS, lastWord, MAKES, UNDOES } from './words.ts';
 

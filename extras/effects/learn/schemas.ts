@@ -1,6 +1,6 @@
 /**
  * Follows the `$ref` references of an OpenAPI document, and makes up a value for a schema, from which `openapi.ts` builds requests and responses. An example,
- * constant or default that the document states is preferred, and `leaves.ts` invents other numbers and strings. A `OpenApiNode` is any object of the document.
+ * constant or default that the document states is preferred, and `leaves.ts` invents other numbers and strings. An `OpenApiNode` is any object of the document.
  */
 import { isObject, valueAtJsonPointer } from '../../../conformance/io/values.ts';
 import { numberFor, textFor } from './leaves.ts';

@@ -119,7 +119,7 @@ export function kindOfUrl(url: string): DatabaseKind | undefined {
   return /^(mysql2?|mariadb)(\+\w+)?:\/\//.test(url) ? 'mysql' : undefined;
 }
 
-/** An `DatabaseAccount` is one way to connect: an address and a login, with TLS or without. A URL may allow several, and this returns the first that works. */
+/** A `DatabaseAccount` is one way to connect: an address and a login, with TLS or without. A URL may allow several, and this returns the first that works. */
 async function workingAccount(engine: Engine, { accounts, database }: ServerUrl): Promise<DatabaseAccount> {
   let why = '';
   for (const account of accounts) {
