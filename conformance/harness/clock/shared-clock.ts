@@ -4,8 +4,9 @@
  * A thread that begins a timed wait *publishes* its deadline in that file. The constants below must match `struct shared` in that header.
  */
 import { spawnSync } from 'node:child_process';
-import { chmodSync, closeSync, fstatSync, ftruncateSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs';
+import { chmodSync, fstatSync, ftruncateSync, mkdtempSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { closeHarnessFile, openHarnessFile } from '../../io/harness-files.ts';
 import { provideLauncher, provideLibrary } from './compiled.ts';
 import { Waker } from './waker.ts';
 
@@ -66,7 +67,7 @@ export class SharedClock {
     const folder = mkdtempSync(join(parent, 'clock-'));
     this.path = join(folder, 'time');
     this.environment = { LD_PRELOAD: join(folder, 'clock.so'), FINALITY_CLOCK: this.path };
-    [this.file, this.starts] = [openSync(this.path, 'w+'), openSync(`${this.path}.starts`, 'w+')];
+    [this.file, this.starts] = [openHarnessFile(this.path), openHarnessFile(`${this.path}.starts`)];
     ftruncateSync(this.file, 8 * WORDS);
     chmodSync(folder, 0o711);
     for (const path of [this.path, `${this.path}.starts`]) chmodSync(path, 0o666);
@@ -121,7 +122,7 @@ export class SharedClock {
     if (this.isClosed) return;
     this.isClosed = true;
     this.waker.close();
-    for (const file of [this.file, this.starts]) closeSync(file);
+    for (const file of [this.file, this.starts]) closeHarnessFile(file);
   }
 
   private whyNotLoaded(): string | undefined {

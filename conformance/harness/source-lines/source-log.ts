@@ -3,9 +3,10 @@
  * received, so the latest entry of a port is that of the statement which has just arrived.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { closeSync, copyFileSync, mkdtempSync, openSync, readSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
+import { closeHarnessFile, openHarnessFile } from '../../io/harness-files.ts';
 import { undefinedIfThrows } from '../../io/launch/tree.ts';
 import { builtFile, IS_SOURCE, pathInPackage } from '../../io/package-files.ts';
 import { withPreload } from '../fence/node-starts.ts';
@@ -38,7 +39,7 @@ export class SourceLog {
   constructor(parent: string) {
     this.folder = mkdtempSync(join(parent, 'source-lines-'));
     this.path = join(this.folder, 'log');
-    this.descriptor = openSync(this.path, 'w+');
+    this.descriptor = openHarnessFile(this.path);
     /** `IS_SOURCE` is true if the harness runs from its sources, and false in the built package. */
     const script = IS_SOURCE ? pathInPackage(`${SOURCES}/${PYTHON_SCRIPT}`) : builtFile(PYTHON_SCRIPT);
     copyFileSync(script, join(this.folder, PYTHON_SCRIPT));
@@ -83,7 +84,7 @@ export class SourceLog {
     this.isClosed = true;
     this.ofThisProcess?.close();
     this.latest.clear();
-    closeSync(this.descriptor);
+    closeHarnessFile(this.descriptor);
   }
 
   /** Takes in the entries that were appended since the last call. A line that is no JSON is ignored. */

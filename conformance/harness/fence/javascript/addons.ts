@@ -6,6 +6,7 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fieldsOf } from '../../../io/fields.ts';
+import { isHarnessFile } from '../../../io/harness-files.ts';
 import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { processReport, realProcess } from '../../../io/real-process.ts';
 import { setImmediate } from '../../../io/timers.ts';
@@ -33,7 +34,8 @@ interface OpenFile {
  */
 export function writableFilesOutside({ journal }: FenceGuard): readonly OpenFile[] {
   return openDescriptors().flatMap((descriptor): OpenFile | [] => {
-    const file = descriptor > STDERR ? undefinedIfThrows(() => fstatSync(descriptor)) : undefined;
+    if (descriptor <= STDERR || isHarnessFile(descriptor)) return [];
+    const file = undefinedIfThrows(() => fstatSync(descriptor));
     if (!file?.isFile() || undefinedIfThrows(() => writeSync(descriptor, '')) === undefined) return [];
     const name = outsideFileAt(journal, descriptor, file);
     const isReadable = undefinedIfThrows(() => readSync(descriptor, Buffer.alloc(1), 0, 1, 0)) !== undefined;

@@ -12,8 +12,10 @@ import { MessageChannel, Worker } from 'node:worker_threads';
 import * as fc from 'fast-check';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Fence, MAX_UNFENCED_LEAD_MS } from '../../../../conformance/harness/fence/fence.ts';
+import { writableFilesOutside } from '../../../../conformance/harness/fence/javascript/addons.ts';
 import { currentGuard } from '../../../../conformance/harness/fence/javascript/guard.ts';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
+import { closeHarnessFile, openHarnessFile } from '../../../../conformance/io/harness-files.ts';
 import { supervisorProgram } from '../../../../conformance/io/power/supervisor-program.ts';
 import { folder } from '../../../bin/folder.ts';
 import { runsOf } from '../../../level.ts';
@@ -154,4 +156,17 @@ test('a server that the user has named can be reached', async () => {
   await fence.inside(async () => (await prepareJobs(plan, ofTest.path)).run());
   await waitUntil(async () => state().heard !== '', 30_000);
   expect([state().heard, fence.refused]).toEqual(['delete', undefined]);
+});
+
+test('a file that the harness keeps open for an earlier run is not taken for the database of an addon', () => {
+  const earlierRun = folder();
+  const descriptor = openHarnessFile(join(earlierRun.path, 'time'));
+  onTestFinished(earlierRun.remove);
+  const writableFiles = () => raisedFence().inside(() => writableFilesOutside(currentGuard() ?? expect.unreachable()));
+  const isListed = () => writableFiles().some(({ name }) => name.endsWith('/time'));
+  expect(isListed()).toBe(false);
+  closeHarnessFile(descriptor);
+  const ofAddon = fs.openSync(join(earlierRun.path, 'time'), 'w+');
+  onTestFinished(() => fs.closeSync(ofAddon));
+  expect(isListed()).toBe(true);
 });
