@@ -7,14 +7,15 @@ import type { StartedDatabase } from '../../harness/hooks-options.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { cachedOrCreate } from './store.ts';
 
-/** No test file has this many migrations. But a `setup` that is written inside a property test is a new function in each run. */
-const MOST_SETUPS = 50;
+/** A `setup` that is written inside a property test is a new function in each run, with the same text. */
+const MOST_SETUPS_OF_ONE_TEXT = 50;
 
 export class StartedStores<Started> {
   private readonly bySetup = new Map<StartedDatabase['setup'], Map<string, Promise<Started>>>();
 
   async of(setup: StartedDatabase['setup'], name: string, start: () => Promise<Started>): Promise<Started> {
-    if (!this.bySetup.has(setup) && this.bySetup.size >= MOST_SETUPS)
+    const lookalikes = [...this.bySetup.keys()].filter((other) => String(other) === String(setup));
+    if (!this.bySetup.has(setup) && lookalikes.length >= MOST_SETUPS_OF_ONE_TEXT)
       throw new CouldNotRun(
         'adapter',
         'each `database.setup` gets a new database: define it once, outside the property',

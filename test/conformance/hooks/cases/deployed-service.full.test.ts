@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import type { Circumstances } from '../../../../properties/results/reasons/hooks.ts';
 import { KNOWN } from '../../../known.ts';
+import { searchRows } from '../../../search.ts';
 import { flat } from '../provider/adapter.ts';
 import { blamedIn, factsIn, inFolder, PROGRAMS, testFile, testModule, warningsIn } from '../run.ts';
 
@@ -26,16 +27,25 @@ const ALL: Options = { kills: true, replicas: 2, ledger };
 
 const DEFAULTS: Options = { kills: undefined, replicas: undefined };
 
+/** Each design has a `setup` of its own, and so a database that no other design has written to. */
+const SETUPS = new Map<string, () => void>();
+
 function tested(design: string, ids: readonly string[], { ledger = withoutDeposit, ...options }: Options) {
   const ofProvider = { kills: false, replicas: 1, ...options };
-  /** Each run has a `setup` of its own, and so a database that no other design has written to. */
-  const database: ConformanceOptions['database'] = { kind: 'postgres', setup: () => {} };
+  const setup = SETUPS.getOrInsert(design, () => void design);
+  const database: ConformanceOptions['database'] = { kind: 'postgres', setup };
   const provider = { run: `DESIGN='${design}' node '${PROGRAMS}/deployed-service.mjs'`, ...ofProvider };
   const cases = ids.map((id) => `hooks-${id}`);
   return runConformance('hooks', createHooks, { ledger, database, provider, cases });
 }
 
-test.each<[design: string, id: string, options: Options, blamed: string, facts: Partial<Circumstances>]>([
+const CAUGHT_WITH_OPTION: [
+  design: string,
+  id: string,
+  options: Options,
+  blamed: string,
+  facts: Partial<Circumstances>,
+][] = [
   ['retry in memory', 'post-statements', { kills: true }, 'post', { after: 'kill', killed: 'service' }],
   ['mark for ever', 'post-statements', { kills: true }, 'post', { after: 'kill', killed: 'service' }],
   ['mark in memory', 'restarts', { kills: true }, 'release', { after: 'restart', killed: 'service' }],
@@ -47,12 +57,17 @@ test.each<[design: string, id: string, options: Options, blamed: string, facts: 
   ['cache', 'plain', { replicas: 2 }, 'lookUp', { needs: 'another replica' }],
   ['top-up writes a sum', 'last-funds', { ledger }, 'reserve', { after: 'top-up' }],
   ['advisory lock', 'reserve-statements', { ledger }, 'reserve', { after: 'top-up' }],
-])('the design "%s" fails hooks-%s, and passes without the option', KNOWN, async (design, id, options, hook, facts) => {
+];
+
+test.each(CAUGHT_WITH_OPTION)('the design "%s" fails hooks-%s', KNOWN, async (design, id, options, hook, facts) => {
   const run = await tested(design, [id], options);
   expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(`^${hook} `)]);
   expect(factsIn(run.result), run.text).toMatchObject(facts);
-  const without = await tested(design, [id], {});
-  expect(without.exitCode, without.text).toBe(0);
+});
+
+test.each(searchRows(CAUGHT_WITH_OPTION))('the design "%s" passes hooks-%s without the option', async (design, id) => {
+  const { exitCode, text } = await tested(design, [id], {});
+  expect(exitCode, text).toBe(0);
 });
 
 test.each([
