@@ -18,7 +18,9 @@ function verdictOf({ cases }: ConformanceResult): string {
   // The text and the stack of an exception have ports and paths in them. Whether a control run gets through depends on the funds that are left.
   const { hook, exception: _exception, stack: _stack, control: _control, ...circumstances } = reason.facts;
   const described = Object.entries(circumstances).map(([name, value]) => `${name}: ${value}`);
-  return [`${failed.id}: ${hook} ${reason.code}`, ...described.toSorted()].join('; ');
+  // A job that has met no fault is noticed only if a balance was seen to lag, which depends on the load.
+  const certain = described.filter((each) => each !== 'job: not interrupted');
+  return [`${failed.id}: ${hook} ${reason.code}`, ...certain.toSorted()].join('; ');
 }
 
 export function expectPinnedVerdict(
