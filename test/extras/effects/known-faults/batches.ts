@@ -103,6 +103,8 @@ export const JOBS: Batch = {
   faults: faultsOfFirstRun('jobs', {}).filter(({ name }) => name !== 'campaign-done'),
   /** This twin has a defect of its own: it books an order as paid although the stock was refused. */
   wrongTwins: { 'stock-first': ['EFFECT-BOOKS.stock'] },
+  /** The two workers often poll together in the run without faults. Otherwise the recorded schedule forces their race. */
+  codesByChance: { 'two-pollers': ['twice/mock-answer', 'met/rival'] },
   programOf: (name, twin) => ({
     file: inCorpus(`effects/jobs/${name}.effects.yaml`),
     env: { REPAIRED: twin === 'faulty' ? '0' : '1' },

@@ -23,6 +23,8 @@ const IS_RECORDING = process.env.RECORD === '1';
 
 /** The first fault of each schedule must be among the single faults that a search plans from the run without faults. */
 function expectPlanned(schedules: readonly Caught[], root: RunSummary): void {
+  /** A program with a race may fail without any fault, and then nothing is planned. */
+  if (root.broken.length > 0) return;
   const planned = prunedSingleFaults(childrenOf({ schedule: [], run: root }), root).map((each) => scheduleText(each));
   for (const first of schedules.flatMap(({ steps }) => steps.slice(0, 1)))
     expect(planned).toContain(scheduleText([{ ...first, at: currentIdOf(first.at, root) }]));
