@@ -12,6 +12,7 @@ import { leaveOneReplica } from '../interruptions/replicas.ts';
 import type { Order } from '../record/facts.ts';
 import type { SuspectedBug } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
+import { hasStoppedHoldingFunds } from '../trial/competitor.ts';
 import { USUAL_HOLD_MS } from '../trial/driver.ts';
 import { holdIfAccepted, longestHoldMs } from '../trial/hold-lengths.ts';
 import { compareAtEnd, endOrder } from '../trial/steps.ts';
@@ -39,6 +40,8 @@ const USUAL_SKIP_MS = 26 * HOUR;
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 const ENDS_EARLY: SuspectedBug = { hook: 'reserve', code: 'hooks/hold-ends-early' };
+const TAKEN_BY_ANOTHER =
+  'reserve accepted another order that needs the money of this one. Beside a new reservation, such an order was not accepted.';
 
 const stoppedWorking = (passedMs: number): string =>
   `a hold that ends too early, once ${durationAsText(passedMs)} had passed, since the hooks then paid no new order either: let the tokens and certificates of the test last 40 days`;
@@ -96,7 +99,7 @@ async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passe
   return false;
 }
 
-/** Expects the hold to be in the balance still, and posts it. Returns false if its end is only a warning. `suspect` is blamed for any violation. */
+/** Expects the hold to be in the balance still and to keep its money from other orders, and posts it. Returns false if its end is only a warning. `suspect` is blamed for any violation. */
 export async function expectHoldKept(
   trial: HooksTrial,
   clock: HooksClock,
@@ -115,6 +118,8 @@ export async function expectHoldKept(
   const passed = `${Math.round(passedMs / SECOND)} s of a reservation for ${order.call.holdMs / SECOND} s`;
   if (difference !== undefined)
     verdict.report({ ...(suspect ?? ENDS_EARLY), saw: `After ${passed}, the account ${difference}.` }, order);
+  if (await hasStoppedHoldingFunds(trial.driver, order))
+    verdict.report({ ...(suspect ?? ENDS_EARLY), saw: `After ${passed}, ${TAKEN_BY_ANOTHER}` }, order);
   trial.driver.history.add({ type: 'outlived a wait', order });
   await verdict.blaming(suspect, () => endOrder(trial, order, 'post'));
   await untilMoneyMoved(trial, order);

@@ -70,9 +70,13 @@ export const wallet =
     /** Such a wallet sweeps nothing, so its balance keeps an expired hold until that is released. */
     const looksPastExpired = is('looks past expired holds') || is('posts a hold that reserve looks past');
     const isOver = ({ state, at, seconds }: Hold) => state === 'held' && Date.now() > at + 1000 * seconds;
+    const isLookedPast = (hold: Hold) =>
+      is('looks past holds of two weeks')
+        ? hold.state === 'held' && Date.now() > hold.at + 2 * WEEK * 1000
+        : looksPastExpired && isOver(hold);
     const expiredAmount = ({ holds }: Books, account: string) =>
       Object.values(holds)
-        .filter((hold) => looksPastExpired && hold.account === account && isOver(hold))
+        .filter((hold) => hold.account === account && isLookedPast(hold))
         .reduce((sum, { amount }) => sum + amount, 0);
     const sweep = (afterSeconds?: number) =>
       looksPastExpired || change(dataDir, (books) => expire(books, afterSeconds));

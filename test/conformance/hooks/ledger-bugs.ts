@@ -16,6 +16,7 @@ export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   'expires after a day': ['reserve', 'hold-ends-early', 'time'],
   'expires after a week': ['reserve', 'hold-ends-early', 'time'],
   'expires after 30 days': ['reserve', 'hold-ends-early', 'time'],
+  'looks past holds of two weeks': ['reserve', 'hold-ends-early', 'time'],
   'accepts an hour too much': ['reserve', 'hold-ends-early', 'time'],
   'timer for each hold': ['reserve', 'hold-ends-early', 'time'],
   'posts an expired hold': ['post', 'uses-expired-hold', 'time'],

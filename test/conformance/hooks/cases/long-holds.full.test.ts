@@ -20,6 +20,11 @@ test.each(['refuses more than a week', 'throws for more than a week', 'prunes ol
   },
 );
 
+test('a wallet that never checks its funds is not blamed for a hold that ends early', async () => {
+  const { result, text } = await runConformance('hooks', wallet('overdraws'), { ledger, cases });
+  expect(blamedIn(result), text).not.toContain('reserve hooks/hold-ends-early');
+});
+
 test('a token that expires on the way is not blamed, and the stages before it still count', async () => {
   const right = await runConformance('hooks', wallet('token for two weeks'), { ledger, cases });
   expect(right.exitCode, right.text).toBe(0);
