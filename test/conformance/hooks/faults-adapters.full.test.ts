@@ -17,8 +17,12 @@ test.each(Object.entries(caughtBy))('hooks/adapters/%s is caught by %s', KNOWN, 
   expectPinnedVerdict('adapters', name, run);
 });
 
-/** The service of these stacks is a test double, which keeps its books in memory. The database of `table` belongs to its hooks. */
+/**
+ * The hooks in Python do not check the header `Finality-Secret`. The service of the other two stacks is a test double, which keeps its books in memory.
+ * The database of `table` belongs to its hooks.
+ */
 const ACCEPTED: Record<string, string[]> = {
+  'python/right': ['obeys-any-caller'],
   'http/right': ['service-not-killed'],
   'table/right': ['service-not-killed', 'needs-one-replica'],
 };

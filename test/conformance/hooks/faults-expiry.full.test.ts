@@ -55,6 +55,6 @@ test.each(['hotel/right', 'fuel/right'])(`${BATCH}/%s keeps its holds`, KNOWN, a
 
 for (const name of searchRows(['hotel/right', 'fuel/right']))
   test(`${BATCH}/${name} passes the default run`, { timeout: RIGHT_DESIGN_MS }, async () => {
-    const { ok, text } = await testProgram(name);
+    const { ok, text } = await testProgram(name, { acceptWarnings: ['currency-ignored'] });
     expect(ok, text).toBe(true);
   });

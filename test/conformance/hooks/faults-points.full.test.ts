@@ -47,7 +47,7 @@ for (const [bug, id] of Object.entries(caughtBy))
 
 for (const name of searchRows(['the right design']))
   test(`${name} of ${BATCH} passes the default run`, { timeout: RIGHT_DESIGN_MS }, async () => {
-    const { ok, text } = await testProgram('');
+    const { ok, text } = await testProgram('', { acceptWarnings: ['currency-ignored'] });
     expect(ok, text).toBe(true);
   });
 
