@@ -6,8 +6,10 @@
  * If the control run cannot be made, the report has no `Cause`.
  */
 
+import { hookFor } from '../../kit/sink/hooks.ts';
 import { circumstancesOfInterruption } from '../record/circumstances.ts';
 import { type HookFailure, withSimplerRun } from '../record/counterexample.ts';
+import type { Order } from '../record/facts.ts';
 import { hasDefiniteOutcome, retryUntil } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
@@ -27,6 +29,14 @@ function withInterruptionBlamed(failure: HookFailure): HookFailure {
   return { ...failure, circumstances: circumstancesOfInterruption(trace, violation.hook, order) };
 }
 
+/** A control run lets a duplicate stay unclear. If the failure is that very response of that hook, the hook gives it without the interruption too. */
+function isUnclearAgain({ driver }: HooksTrial, { violation }: HookFailure, twins: Twins): boolean {
+  if (violation.code !== 'hooks/throws' && violation.code !== 'hooks/never-clear') return false;
+  const lastCallOf = (twin: Order) =>
+    driver.history.calls.findLast(({ hook, order }) => order === twin && hookFor(hook, twin.call) === violation.hook);
+  return twins.all.some((twin) => lastCallOf(twin)?.outcome === 'unknown');
+}
+
 /** Returns the failure with the interruption as its cause if the control run passes, and with the simpler run if that fails too. */
 export async function explainByInterruption(trial: HooksTrial, failure: HookFailure): Promise<HookFailure> {
   const twins = new Twins(trial);
@@ -38,7 +48,8 @@ export async function explainByInterruption(trial: HooksTrial, failure: HookFail
   });
   const simpler = counterexamples.find(({ order }) => twins.all.some((twin) => twin === order));
   const ofFailedControl = simpler === undefined ? failure : withSimplerRun(failure, simpler);
+  const blamesInterruption = hasPassed && !isUnclearAgain(trial, failure, twins);
   /** The releases come last, since the cause depends on the phases of the twins. */
   await twins.releaseHolds();
-  return hasPassed ? withInterruptionBlamed(failure) : ofFailedControl;
+  return blamesInterruption ? withInterruptionBlamed(failure) : ofFailedControl;
 }

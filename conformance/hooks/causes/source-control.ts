@@ -84,26 +84,35 @@ async function repeatCalls(trial: HooksTrial, failure: HookFailure): Promise<voi
 const attemptOf = (trial: HooksTrial, { order, circumstances }: HookFailure) =>
   circumstances.killed === 'one replica' ? undefined : order && trial.repeatsOfAttempts.get(order);
 
-/** Returns the violation that the repeat has found, if any. */
-async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<HookCounterexample | undefined> {
+interface Repeat {
+  /** The violation that the repeat has found, if any. */
+  readonly again: HookCounterexample | undefined;
+  /** The attempt has met its interruption once more, and all was right afterwards. */
+  readonly hasAttemptPassed: boolean;
+}
+
+async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<Repeat> {
   const { driver } = trial;
   const { fixture, history } = driver;
   const ordersBefore = history.orders.length;
   /** The service gets relays to its stores only now, so the repeat can show statements even if no process is traced. */
   const relaysAnew = mayTraceService(trial) && fixture.storesOfService.length === 0;
+  let hasAttemptEnded = false;
   const { counterexamples } = await trial.controlRun(async () => {
     const log = await fixture.traceSourceLines({ alsoOfService: mayTraceService(trial) });
     if (failure.circumstances.needs !== undefined) await fixture.serviceControl.startAllReplicas();
     await trial.calls.untilDefinite('lookUp', driver.helperOrder());
     if (!log.hasTracedProcess && !relaysAnew) return;
     await trial.freeFunds?.measureAnew();
-    await (attemptOf(trial, failure)?.() ?? repeatCalls(trial, failure));
+    const wasInterrupted = await (attemptOf(trial, failure)?.() ?? repeatCalls(trial, failure));
     await trial.money.compareAll();
+    hasAttemptEnded = wasInterrupted === true;
   });
   /** The next cases may need the funds of these holds. */
   for (const order of history.orders.slice(ordersBefore).filter(({ phase }) => phase === 'held'))
     await driver.call('release', order).catch(() => {});
-  return counterexamples[0];
+  const [again] = counterexamples;
+  return { again, hasAttemptPassed: hasAttemptEnded && again === undefined };
 }
 
 /** True if the repeat has had the interruption of the failure, so that the circumstances of the failure are its own. */
@@ -112,6 +121,12 @@ function hasRepeatedAll(trial: HooksTrial, failure: HookFailure): boolean {
   const isWaitOrRestart = circumstances.after === 'wait' || circumstances.after === 'restart';
   return attemptOf(trial, failure) !== undefined || isWithoutInterruption(circumstances) || isWaitOrRestart;
 }
+
+/** A failure that does not come again may have met its interruption by chance, as when an account was wrong since its opening. */
+const withoutCause = (failure: HookFailure): HookFailure => ({
+  ...failure,
+  circumstances: { ...failure.circumstances, control: 'none' },
+});
 
 /** Returns the line of code of each step. A statement without a traced line may name its line in a comment, or may stand once in the code. */
 function sourcesOf(
@@ -147,14 +162,14 @@ function lineOfException({ violation: { thrown } }: HookFailure): SourceLine | u
 export async function withSourceLines(trial: HooksTrial, found: HookFailure): Promise<ShownFailure> {
   const { history, fixture } = trial.driver;
   const factsBefore = history.facts.length;
-  const again = isWorthRepeating(trial) ? await within(repeatTraced(trial, found), LONGEST_REPEAT_MS) : undefined;
+  const repeat = isWorthRepeating(trial) ? await within(repeatTraced(trial, found), LONGEST_REPEAT_MS) : undefined;
+  const again = repeat?.again;
   fixture.stopTracing();
   const hasFailedToo = again?.violation.hook === found.violation.hook && again.violation.code === found.violation.code;
   const hasStatements = (each: HookCounterexample): boolean => stepListOf(each).steps.some(isStatement);
   const showsMore = hasFailedToo && hasRepeatedAll(trial, found) && !hasStatements(found) && hasStatements(again);
-  const failure = showsMore
-    ? { ...found, ...again, violation: { ...found.violation, saw: again.violation.saw } }
-    : found;
+  const shown = showsMore ? { ...found, ...again, violation: { ...found.violation, saw: again.violation.saw } } : found;
+  const failure = repeat?.hasAttemptPassed === true ? withoutCause(shown) : shown;
   const stepList = stepListOf(failure);
   const sources = sourcesOf(stepList, failure, { ...traceSince(history, factsBefore), hasFailedToo });
   const line = lineOfException(failure) ?? markedLineOf(stepList, sources);

@@ -2,7 +2,7 @@
  * The cause of a failure of hooks, which says only what a control run or a recorded fact has shown. It names the interruption that the
  * failure came with, and what has passed without that. The steps of the report show the mistake itself. For example:
  *
- *     it fails if a statement or write of post gets an error. The same calls pass without that
+ *     it fails if a statement or write during post gets an error. The same calls pass without that
  */
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 
@@ -31,7 +31,8 @@ function killedOf({ killed }: Facts): string {
 /** Returns the interruption as it continues "it fails if", or undefined if the run has shown none. */
 function interruptionOf(facts: Facts): string | undefined {
   const [victim, killed] = [victimOf(facts), killedOf(facts)];
-  const step = facts.at === 'store' ? `a statement or write of ${victim}` : `a request of ${victim}`;
+  /** A statement without a key, such as BEGIN, may be that of a job which runs beside the call. */
+  const step = facts.at === 'store' ? `a statement or write during ${victim}` : `a request of ${victim}`;
   const isOfJob = facts.job === 'of the call' || facts.job === 'timed';
   const texts: Partial<Record<Circumstances['after'], string>> = {
     'concurrent copy': `two copies of ${victim} run at once`,

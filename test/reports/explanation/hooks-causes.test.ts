@@ -27,7 +27,7 @@ test.each<[Circumstances, string | null]>([
   ],
   [
     { after: 'error', at: 'store', interrupted: 'lookUp' },
-    'it fails if a statement or write of lookup gets an error. The same calls pass without that',
+    'it fails if a statement or write during lookup gets an error. The same calls pass without that',
   ],
   [
     { after: 'kill', killed: 'service', job: 'of the call' },

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { type CreateHooks, type HookFields, runConformance } from '../../../../index.ts';
 import { booksIn, ledger, wallet } from '../file-wallet.ts';
 import { flat } from '../provider/adapter.ts';
-import { blamedIn, factsIn, testFile } from '../run.ts';
+import { blamedIn, factsIn, PROGRAMS, testFile } from '../run.ts';
 
 type Reserve = (fields: HookFields) => unknown;
 const withReserve =
@@ -98,4 +98,28 @@ test.concurrent('an exception of several lines is shown on one', async () => {
   expect(flat(await runConformance('hooks', throwing, { cases: ['hooks-plain'] }))).toContain(
     '"Invalid call in hooks.ts:40 No such column"',
   );
+});
+
+test('a reserve that throws at every repeat is not said to pass without the fault', async () => {
+  const right = await import(`${PROGRAMS}/postgres-wallet.mjs`);
+  const createHooks: CreateHooks = (setting) => {
+    const hooks = right.createHooks(setting);
+    async function reserve(fields: HookFields) {
+      const held = await right.rowsAt(
+        setting.databaseUrl,
+        "SELECT 1 FROM holds WHERE key = $1 AND state = 'held'",
+        fields.key,
+      );
+      if (held.length > 0) throw new Error('this order exists');
+      return hooks.reserve(fields);
+    }
+    return { ...hooks, reserve };
+  };
+  const { result, text } = await runConformance('hooks', createHooks, {
+    database: { kind: 'postgres', setup: ({ databaseUrl }) => right.rowsAt(databaseUrl, right.schema()) },
+    ledger: right.ledger,
+    cases: ['hooks-reserve-statements'],
+  });
+  expect(blamedIn(result), text).toEqual(['reserve hooks/throws']);
+  expect(text).not.toContain('Cause');
 });

@@ -2,10 +2,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Conformance, type CreateHooks, runConformance } from '../../../../index.ts';
-import { inFolder } from '../run.ts';
+import { type Conformance, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { ledger } from '../file-wallet.ts';
+import { inFolder, PROGRAMS, testModule } from '../run.ts';
 
 const STARTER = readFileSync('starters/hooks/module/hooks.ts', 'utf8');
+const WALLET = `import { wallet } from '${join(PROGRAMS, '../file-wallet.ts')}';
+  export const createHooks = wallet();`;
 
 function quotedLineOf({ result, text }: Conformance): string | undefined {
   const frame = result.cases.find(({ timeline }) => timeline?.codeFrame)?.timeline?.codeFrame;
@@ -35,6 +38,17 @@ test('hooks on node:sqlite show their statements, and the line that has given th
       /> \d+ release\(key-\d+\) \S+hooks\.ts:\d+ UPDATE accounts SET available = available \+ 19/,
     );
   }));
+
+test('a failure that its attempt does not bring about again has no cause', async () => {
+  let opened = 0;
+  const open: Ledger['open'] = (fields) => ledger.open({ ...fields, funds: fields.funds + Number(++opened === 8) });
+  const { exitCode, text } = await testModule(WALLET, {
+    ledger: { ...ledger, open },
+    cases: ['hooks-release-meets-reserve'],
+  });
+  expect([exitCode, text]).toEqual([1, expect.stringContaining('is stopped before')]);
+  expect(text).not.toContain('Cause');
+});
 
 test('a function names the line of each request', async () => {
   const createHooks: CreateHooks = ({ providerUrl }) => ({
