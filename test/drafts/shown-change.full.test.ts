@@ -29,7 +29,7 @@ export default defineDraft({ extends: 'reference', machines: { child: ${change} 
 
 describe('the line on repairs', () => {
   test('names the repair that a change needs, with its passage and its run, and leaves the exit code alone', () => {
-    const { code, out } = withoutFaults(input('timer-commits'), '--verbose');
+    const { code, out } = compare('reference', input('timer-commits'), '--allow', 'none', '--verbose');
     expect(code).toBe(0);
     expect(unwrapped(out)).toMatch(
       /proved No split.* repairs The change needs the repair commit_writers=ehc_holder: NoSplit breaks .*AMB-21; CEF-LOG-04/,

@@ -49,8 +49,9 @@ test.each(drafts.filter((name) => name !== WITH_MESSAGES_BETWEEN_CHILDREN))(
   },
 );
 
-test('prove refuses the draft with messages between children', async () => {
-  await expect(proofFor(WITH_MESSAGES_BETWEEN_CHILDREN)).rejects.toThrow('cannot be proved');
+test('prove leaves the own property of the draft with messages between children to verify', async () => {
+  const proof = await proofFor(WITH_MESSAGES_BETWEEN_CHILDREN);
+  expect(verdictIn(proof, WITH_MESSAGES_BETWEEN_CHILDREN)).toBe('left to verify');
 });
 
 test('verify refuses the draft whose edit of the leg has no effect', KNOWN, async () => {
