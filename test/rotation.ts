@@ -1,4 +1,4 @@
-/** Two cores cannot run every program in an hour. So `.ci/full` runs a third of those that the quick tests judge from recordings. */
+/** Two cores cannot run every program in an hour. So `.ci/full` runs only a third of some costly tables, whose known faults other tests judge in every run. */
 
 /** `.ci/full` sets THIRD to 1, 2 or 3. Without that variable, as under `--known`, every row runs. */
 const THIRD = Number(process.env.THIRD || 0);

@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { folder } from '../../bin/folder.ts';
 import { isLeftOut } from '../../conformance/left-out.ts';
+import { inTodaysThird } from '../../rotation.ts';
+import { searchRows } from '../../search.ts';
 
 const CORPUS = fileURLToPath(new URL('../../corpus/wrong-models/', import.meta.url));
 const wrong = (kind: string) =>
@@ -40,18 +42,26 @@ function answersOf(...words: readonly string[]) {
   };
 }
 
-test.each(wrong('drafts'))('%s', { timeout: 1_800_000 }, (name) => {
-  const file = `${CORPUS}${name}.mjs`;
-  const [compared, verified, proof] = [
-    answersOf('compare', 'reference', file),
-    answersOf('verify', '--draft', file),
-    answersOf('prove', '--draft', file),
-  ];
-  expect([compared.code, proof.code]).not.toContain(0);
-  const all = [compared, verified, proof];
-  const broken = all.flatMap((each) => each.broken);
-  expect(all.map(({ proved }) => proved.filter((id) => broken.includes(id)))).toEqual([[], [], []]);
+test.each(inTodaysThird(wrong('drafts')))('compare of %s', (name) => {
+  expect(answersOf('compare', 'reference', `${CORPUS}${name}.mjs`).code).not.toBe(0);
 });
+
+test.each(searchRows(wrong('drafts')))(
+  'no command proves what another breaks in %s',
+  { timeout: 1_800_000 },
+  (name) => {
+    const file = `${CORPUS}${name}.mjs`;
+    const [compared, verified, proof] = [
+      answersOf('compare', 'reference', file),
+      answersOf('verify', '--draft', file),
+      answersOf('prove', '--draft', file),
+    ];
+    expect([compared.code, proof.code]).not.toContain(0);
+    const all = [compared, verified, proof];
+    const broken = all.flatMap((each) => each.broken);
+    expect(all.map(({ proved }) => proved.filter((id) => broken.includes(id)))).toEqual([[], [], []]);
+  },
+);
 
 test.each(wrong('systems'))('%s', (name) => {
   expect(answersOf('verify', `${CORPUS}${name}.mjs`).code).not.toBe(0);

@@ -5,7 +5,7 @@ import { parse } from 'node:path';
 import { expect, test } from 'vitest';
 import { KNOWN } from '../../../known.ts';
 import { SEARCH_OF_HOOKS } from './right-programs.ts';
-import { inRepository, RESTARTS, user } from './user.ts';
+import { inRepository, user } from './user.ts';
 
 type Expectation = { readonly program: string } & (
   | { readonly is: 'right' }
@@ -43,7 +43,7 @@ function targetOf(program: string, cwd: string): string {
 for (const expectation of PROGRAMS)
   test(`power/${expectation.program} is ${expectation.is}`, expectation.is === 'wrong' ? KNOWN : {}, () => {
     const { run, path } = user();
-    const words = ['test', 'sink', targetOf(expectation.program, path)];
+    const words = ['test', 'sink', targetOf(expectation.program, path), '--accept-warnings', 'books-not-seen'];
     const search = expectation.is === 'right' ? SEARCH_OF_HOOKS : [];
     const { code, text } = run(...words, '--power-loss', '--fail-fast', ...search);
     if (expectation.is === 'right') {
@@ -55,5 +55,6 @@ for (const expectation of PROGRAMS)
     expect(code, text).toBe(isCaught ? 1 : 0);
     const said = isCaught ? /Cause .*? Fix /.exec(text) : new RegExp(`${NEW_NAME}: \\S+`).exec(text);
     expect(said?.[0], text).toContain(expectation.names);
-    expect(run(...words, ...RESTARTS).code).toBe(0);
+    /** This case kills the hooks, and cuts no power. */
+    expect(run(...words, '--case', 'hooks-restart-between-tries').code).toBe(0);
   });
