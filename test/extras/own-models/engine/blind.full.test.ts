@@ -6,7 +6,12 @@ import { KNOWN } from '../../../known.ts';
 
 const pathOf = (name: string) => new URL(`../../../corpus/systems/${name}`, import.meta.url);
 const LABELS: Record<string, { right: boolean }> = JSON.parse(readFileSync(pathOf('expected.json'), 'utf8'));
-const verified = async (name: string) => verify((await import(pathOf(`${name}.mjs`).pathname)).default);
+/** In these right systems, a party ends in a state that is neither final nor among its `ends`. */
+const WITH_UNLISTED_END = ['19-abandoned-promise', '21-transfer-macrostep'];
+const verified = async (name: string) =>
+  verify((await import(pathOf(`${name}.mjs`).pathname)).default, {
+    acceptWarnings: WITH_UNLISTED_END.includes(name) ? ['deadlock'] : [],
+  });
 const [REFUSED, BLAMED] = ['04-hold-timer-id', '26-one-clock-two-timers'];
 
 test.each(Object.keys(LABELS).filter((name) => name !== REFUSED && name !== BLAMED))(
