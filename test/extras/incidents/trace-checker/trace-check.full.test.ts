@@ -180,8 +180,8 @@ test('memory does not grow with the trace', () => {
   const kept = new CounterpartCandidates();
   const some = traceOf([...halfPosted, ...releases('S2'), ...cannotPost('S2')]);
   for (const each of some) kept.add(each);
-  const before = (kept as unknown as { bySort: Map<string, unknown> }).bySort.size;
+  const before = (kept as unknown as { byGroup: Map<string, unknown> }).byGroup.size;
   for (let round = 0; round < 100; round++) for (const each of some) kept.add(each);
-  expect((kept as unknown as { bySort: Map<string, unknown> }).bySort.size).toBe(before);
+  expect((kept as unknown as { byGroup: Map<string, unknown> }).byGroup.size).toBe(before);
   expect(accepted(fileOf(HEADER, crash(0), crash(1))).lines).toBe(2);
 });
