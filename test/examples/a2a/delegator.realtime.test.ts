@@ -14,6 +14,14 @@ afterAll(remove);
 
 let count = 0;
 const newFile = () => join(folder, `delegator-${++count}.db`);
+/** Closes the file again, since it belongs to one process at a time. */
+function firstDelegationIn(file: string) {
+  const records = new Records(file);
+  const [first = expect.unreachable('nothing was delegated')] = records.all();
+  records.db.close();
+  return first;
+}
+
 const order = { organization: ORGANIZATION, text: 'screws', budget: 500, isReadOnly: false };
 
 describe('with the reference agent', () => {
@@ -210,17 +218,17 @@ describe('with an agent that misbehaves', () => {
       await once(process, 'exit');
     };
     await once(run('delegate', agent.url, ORGANIZATION, '500', 'screws'), 'exit');
-    const [{ id } = { id: '' }] = new Records(db).all();
+    const { id } = firstDelegationIn(db);
     agent.onCancel = 'never';
     await killedAt('CancelTask', 'cancel', id);
-    expect(isBudgetHeld(new Records(db).get(id))).toBe(true);
+    expect(isBudgetHeld(firstDelegationIn(db))).toBe(true);
     agent.onCancel = 'task';
     agent.state = 'TASK_STATE_CANCELED';
     await killedAt('SendMessage', 'settle');
-    expect(isBudgetHeld(new Records(db).get(id))).toBe(true);
+    expect(isBudgetHeld(firstDelegationIn(db))).toBe(true);
     agent.answer = isRight;
     await once(run('settle'), 'exit');
-    expect(isBudgetHeld(new Records(db).get(id))).toBe(false);
+    expect(isBudgetHeld(firstDelegationIn(db))).toBe(false);
     const keys = agent.asked.flatMap(({ data }) => (data === undefined ? [] : [data.key]));
     expect(keys.length).toBeGreaterThanOrEqual(3);
     expect(new Set(keys).size).toBe(1);

@@ -37,6 +37,8 @@ export interface Passed {
 }
 
 interface Actor {
+  /** The model stops repeating the commit of an optional child once it has its receipt. The contract asks for repeats until that child responds. */
+  unanswered?: CompositeMessage | undefined;
   readonly table: MachineTable;
   state: number;
   /** Of a leg. */
@@ -130,9 +132,12 @@ export const chartCoordinator =
       const key = `${leg.child?.childId} ${message.type}`;
       if (waiting.has(key)) return;
       waiting.add(key);
+      if (groupOf(leg) === 'optional') leg.unanswered = message;
       const event = await answerTo(leg.child as Child, message).catch(() => undefined);
       waiting.delete(key);
-      if (event !== undefined) hear(leg, event);
+      if (event === undefined) return;
+      leg.unanswered = undefined;
+      hear(leg, event);
     }
 
     async function answerTo({ childId, sinkId, handle, ttlMs }: Child, message: CompositeMessage) {
@@ -176,6 +181,7 @@ export const chartCoordinator =
           return { accepted: true };
         }
         now += given.ms;
+        for (const leg of join?.legs ?? []) if (leg.unanswered !== undefined) void send(leg, leg.unanswered);
         for (const timer of [...timers.keys()])
           if ((timers.get(timer) ?? Infinity) <= now && timers.delete(timer))
             hear(join.head, { type: `TIMER.${timer}` });
