@@ -6,7 +6,7 @@
 
 import * as z from 'zod';
 import { OPTIONAL_VERSION, withoutVersion } from '../../model/format-version.ts';
-import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import { refusedWithZodIssues } from '../../model/json/schema-problems.ts';
 import { TOTAL_WEIGHT } from '../run/choices.ts';
 import { type FaultKey, SIMULATED_FAULTS } from './faults.ts';
@@ -62,14 +62,18 @@ export const scenarioSchema = z.strictObject({
 });
 
 /** The weight `refusal` covers three faults: a sink refuses, its store is down, or its provider posts at once. */
-export type RefusalKind = 'refusals' | 'storeDown' | 'atOnce';
+const refusalKindSchema = z.enum(['refusals', 'storeDown', 'atOnce']);
+export type RefusalKind = z.infer<typeof refusalKindSchema>;
 
-export type CompositeScenario = z.infer<typeof scenarioSchema> & {
-  /** Limits the kinds of refusals, for runs that must stay within the faults of a proof. No file has this field. */
-  readonly refusalKinds?: readonly RefusalKind[];
-  /** No file has this field either. Only a child that has promised can be stopped, and a fault plan records no other stop. */
-  readonly stopsOnlyPromises?: true;
-};
+/** The scenario of a saved failure. It may have two fields that only the harness sets, and that a user's scenario file does not have. */
+export const savedScenarioSchema = scenarioSchema.extend({
+  /** Limits the kinds of refusals, for runs that must stay within the faults of a proof. */
+  refusalKinds: z.array(refusalKindSchema).readonly().optional(),
+  /** Only a child that has promised can be stopped, and a fault plan records no other stop. */
+  stopsOnlyPromises: z.literal(true).optional(),
+});
+
+export type CompositeScenario = z.infer<typeof savedScenarioSchema>;
 
 export const NO_FAULTS = Object.fromEntries(FAULT_CLASSES.map((name) => [name, 0])) as Faults;
 
@@ -78,7 +82,18 @@ const FAULTS_BY_CHOICE_POINT = (['message', 'log access', 'prepare'] as const).m
   SIMULATED_FAULTS.filter((each) => each.choicePoint === point).map(({ key }) => key),
 );
 
-/** Reads a user's scenario. The faults of each choice point must leave at least one choice without a fault. */
+/** The faults of each choice point must leave at least one choice without a fault. */
+export function problemOfWeights({ faults }: CompositeScenario): InputProblem | undefined {
+  for (const names of FAULTS_BY_CHOICE_POINT) {
+    const sum = names.reduce((all, name) => all + faults[name], 0);
+    if (sum < TOTAL_WEIGHT) continue;
+    const reason = `${names.slice(0, -1).join(', ')} and ${names.at(-1)} add up to ${sum} of ${TOTAL_WEIGHT}`;
+    return { pointer: '/faults', reason, remedy: 'leave room for the benign choice' };
+  }
+  return undefined;
+}
+
+/** Reads a user's scenario. */
 export function readScenario(value: unknown): Parsed<CompositeScenario> {
   const content = withoutVersion(value, 'scenario');
   if (!content.ok) return content;
@@ -88,12 +103,6 @@ export function readScenario(value: unknown): Parsed<CompositeScenario> {
       result.error.issues,
       '`finality list scenarios --json` prints complete scenarios to start from',
     );
-  const { faults } = result.data;
-  for (const names of FAULTS_BY_CHOICE_POINT) {
-    const sum = names.reduce((all, name) => all + faults[name], 0);
-    if (sum < TOTAL_WEIGHT) continue;
-    const reason = `${names.slice(0, -1).join(', ')} and ${names.at(-1)} add up to ${sum} of ${TOTAL_WEIGHT}`;
-    return refused('/faults', reason, 'leave room for the benign choice');
-  }
-  return parsed(result.data);
+  const problem = problemOfWeights(result.data);
+  return problem === undefined ? parsed(result.data) : refused(problem.pointer, problem.reason, problem.remedy);
 }

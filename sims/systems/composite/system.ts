@@ -18,7 +18,7 @@ import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, actSchema, compositeName, whyNotSimulable, withChildren } from '../../composite/act.ts';
 import { CompiledDraft } from '../../composite/compiled-draft.ts';
 import { SIMULATED_FAULTS } from '../../composite/faults.ts';
-import { type CompositeScenario, readScenario, scenarioSchema } from '../../composite/scenario.ts';
+import { type CompositeScenario, problemOfWeights, savedScenarioSchema } from '../../composite/scenario.ts';
 import type { CampaignPlan } from '../../run/campaign/campaign.ts';
 import type { Counters } from '../../run/counters.ts';
 import type { Recorder } from '../../run/observations/recorder.ts';
@@ -196,14 +196,13 @@ export const COMPOSITE: SystemKind<Act, CompositeScenario> = {
   name: 'composite',
   failureFile: FAILURE_FILE,
   act: actSchema,
-  scenario: scenarioSchema,
+  scenario: savedScenarioSchema,
   propertyIds: PROPERTY_IDS,
   named: (name) => mapParsed(parseDraft(name), (draft) => new CompositeSystem(draft)),
   misfit(system: System<Act, CompositeScenario>, act: Act, scenario: CompositeScenario): InputProblem | undefined {
     const { draft } = system as CompositeSystem;
     const problem = whyNotSimulable(act, draft.switches.profile);
     if (problem !== undefined) return problem;
-    const read = readScenario(scenario);
-    return read.ok ? undefined : read.problems[0];
+    return problemOfWeights(scenario);
   },
 };
