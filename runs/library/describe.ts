@@ -4,6 +4,7 @@
  * those tests. `suite-tests.ts` runs them, and `test-runner.ts` hides the differences between runners.
  */
 
+import { notePathsOfPipes } from '../../conformance/harness/fence/javascript/sockets.ts';
 import type { Role } from '../../conformance/harness/role.ts';
 import { candidateCasesOf } from '../../conformance/harness/runner/selection.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
@@ -73,6 +74,8 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   checkOptionNames('describeConformance', options, Object.keys(RUNNER_OPTIONS));
   const { describe, it, ...asked } = options;
   const role = roleFrom(roleName, target);
+  /** A `beforeAll` may connect the ledger's pool by a Unix socket, and the fence must know that this leads to a store of the test. */
+  if (roleName === 'hooks') notePathsOfPipes();
   const problem = problemOfCases(role, options.cases);
   if (problem !== undefined) throw new RangeError(problem);
   const unknown = unknownCaseIn(role, options.cases);
