@@ -113,7 +113,7 @@ export function boundedChecks(verified: Draft, setting: VerifySetting): BoundedC
     isSkipped: failsInRuns,
   };
 
-  /** It takes every question, because the command cannot pass unless this search ends, and because its counterexamples are the shortest. */
+  /** It takes every question, because nothing passes unless this search ends, and because its counterexamples are the shortest. */
   const search: BoundedChecks['search'] = {
     role: 'search',
     takes: () => true,

@@ -38,7 +38,9 @@ function reportOn(property: Property, verification: Verification): Omit<Explored
   if (answer === undefined)
     return { required: false, excuse: notClaimed ?? CLOSURE_LEFT_OUT_REASON, verdict: 'not judged' };
 
-  const verdict = verdictOfAnswer(answer);
+  /** The proofs before the main search are only short cuts for that search, so nothing holds unless it has ended. */
+  const isCutOff = answer.verdict === 'proved' && judgment.findingsOf(checks.search)?.search.ended !== 'complete';
+  const verdict = isCutOff ? 'not judged' : verdictOfAnswer(answer);
   const inRuns = `in ${judgment.findingsOf(checks.seededRuns)?.runs} seeded runs`;
   if (answer.verdict === 'broken' && answer.by === checks.seededRuns)
     return { required: true, excuse: `falls ${inRuns}`, verdict };

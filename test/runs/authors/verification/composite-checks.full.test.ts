@@ -56,12 +56,9 @@ test('closure is not proved if a child may stay cut off from the log', async () 
   expect(violationsIn(result)).toHaveProperty('T2');
 });
 
-test('only what has a proof holds if the search has stopped early', async () => {
+test('nothing counts as proved if the search has stopped early', async () => {
   const { result } = await verified(REFERENCE, plainAct(2), FAULT_FREE, { ...OPTIONS, mostStates: 10 });
-  const having = (wanted: string) =>
-    result.properties.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
-  expect(PROVABLE).toEqual(expect.arrayContaining(having('held')));
-  expect(having('not judged')).toEqual(expect.arrayContaining(['T1', 'NoSplit', 'NO-TIMEOUT-RELEASE']));
+  expect([result.proved, result.properties.filter(({ verdict }) => verdict === 'held')]).toEqual([undefined, []]);
 });
 
 /** A wrong proof could hide these mutations. The others are caught by a property that is always searched. */
