@@ -6,6 +6,7 @@ import { relative } from 'node:path';
 import type { Reporter, TestModule, Vitest } from 'vitest/node';
 import { appendFinished, currentScope, type FinishedFile } from './finished-files.ts';
 import { KNOWN_TAG } from './known.ts';
+import { print } from './table.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
 
 export default class FinishedFilesReporter implements Reporter {
@@ -35,6 +36,12 @@ export default class FinishedFilesReporter implements Reporter {
     const finished = { ...this.scope, file, hasPassed, tests: askedFor.length, seconds };
     this.finished.push(finished);
     appendFinished(finished);
+    /** Vitest prints the errors only at the end of the lane, which a killed run never reaches. */
+    for (const test of module.children.allTests('failed'))
+      print(
+        `${file}: ${test.fullName}`,
+        ...(test.result().errors ?? []).flatMap(({ message, diff }) => [message, diff ?? '']),
+      );
   }
 
   onTestRunEnd(): void {
