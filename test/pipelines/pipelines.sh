@@ -53,7 +53,7 @@ setting_by_env() { sink; tests 'stdio:env DB=postgres python3 sink.py'; policy; 
 setting_with_spaces() { sink; wants 0 held finality test sink "stdio:NAME='a b' python3 sink.py" $ONE; }
 matrix_of_two_artifacts_merged_into_one_folder() { # two machines, one red; the artifacts are unpacked over each other
   before; breaks '__import__("os").environ.get("DB") == "mysql"'; export FINALITY_JOB=7
-  for db in mysql postgres; do mkdir $db; cp sink.py $db; (cd $db; DB=$db tests); done
+  for db in mysql postgres; do mkdir $db; cp sink.py $db; done; for db in mysql postgres; do (cd $db; DB=$db tests); done
   mkdir -p .finality; cp -r mysql/.finality/. postgres/.finality/. .finality; wants 1 CEF-TIM-06 gates; }
 matrix_entry_left_nothing() { sink; for db in a b; do tests "stdio:DB=$db python3 sink.py"; done; policy .finality; rm -rf .finality; tests 'stdio:DB=a python3 sink.py'; wants 2 'DB=b' gates; }
 matrix_gated_by_another_job() { before; export GITHUB_ACTIONS=true GITHUB_RUN_ID=5 GITHUB_RUN_ATTEMPT=1 GITHUB_REPOSITORY=a/b GITHUB_WORKFLOW=ci; GITHUB_JOB=test tests; GITHUB_JOB=gate counts_in_another_job
@@ -107,7 +107,8 @@ submodule_is_not_fetched() { git init -q "$LOGS/lib"; (cd "$LOGS/lib"; touch cor
 settings_change() { before; echo 1 > settings.json; tests; echo 2 > settings.json; sees_change_of settings.json; commits; sees_change_of settings.json; echo 1 > settings.json; wants 0 yes gates; }
 test_writes_a_database() { git init -q .; sink; tests 'stdio:touch pay.db && python3 sink.py'; policy; wants 2 'pay.db has changed.*git ignore' gates; }
 tested_file_is_deleted_in_the_job() { before; export FINALITY_JOB=1; tests; rm sink.py; wants 2 'sink.py has changed' gates; }
-report_is_rewritten_in_the_job() { before; export FINALITY_JOB=1; echo 1 > coverage.xml; tests; echo 2 > coverage.xml; wants 0 'coverage.xml has changed|without git' gates; }
+report_is_rewritten_in_the_job() { before; export FINALITY_JOB=1; tests; echo 1 > coverage.xml; wants 0 'coverage.xml|without git' gates
+  [ -n "$WITHOUT_GIT" ] || { tests; echo 2 > coverage.xml; wants 2 'coverage.xml has changed' gates; }; }
 our_reports_lie_beside_the_code() { before; tests; for f in text.txt html.html json.json junit.xml ctrf.json sarif.sarif markdown.md annotations.txt implementation-status.md; do finality report --format ${f%.*} > $f; done
   gates --summary gate.md > gate.txt; wants 0 'gate: yes' cat gate.md; cp -r .finality downloaded; wants 0 yes gates; commits; wants 0 yes gates; }
 program_after_a_migration() { mkdir app; sink app/__main__.py; echo pass > migrate.py; tests 'stdio:python3 migrate.py && python3 -m app'; policy; wants 0 yes gates; echo 'raise SystemExit(1)' > app/__main__.py; wants 2 app/__main__.py gates; }
