@@ -199,6 +199,15 @@ test.each([
   expect(flat(run)).toContain('write `replicas: 1` into the option `provider`');
 });
 
+test(
+  'a stale cache that one process bypasses for a while after a fault is not blamed on the replicas',
+  KNOWN,
+  async () => {
+    const { exitCode, result, text } = await tested('shared cache', ['post-statements'], DEFAULTS);
+  expect([exitCode, warningsIn(result)], text).toEqual([1, []]);
+  },
+);
+
 test('a service whose second process cannot start is asked for one replica', KNOWN, async () => {
   const run = await inFolder((folder) =>
     runConformance('hooks', createHooks, {

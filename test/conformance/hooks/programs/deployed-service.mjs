@@ -191,6 +191,7 @@ const ROUTES = {
     const wasHeld = is('cache is cleared last') && (await stateOf(row, order.key)) === 'held';
     const state = await post(order);
     if (wasHeld) cachedStates.delete(order.key);
+    if (is('shared cache')) await inSharedCache('DELETE FROM marks WHERE key = $1', order.key);
     return state === 'paid' ? 'done' : 'refused';
   },
   async release(order) {
@@ -199,12 +200,30 @@ const ROUTES = {
     return 'done';
   },
   async lookup({ key }) {
+    if (is('shared cache')) return lookUpThroughSharedCache(key);
     if (is('never at rest')) await stateOf(row, key);
     const state = cachedStates.get(key) ?? (await stateOf(row, key));
     if (is('cache', 'cache is cleared last')) cachedStates.set(key, state);
     return state === 'paid' || state === 'capturing' ? 'done' : 'absent';
   },
 };
+
+let cacheIsDownUntil = 0;
+
+/** The table of marks serves as a cache that all replicas share. After an error, this process does without it for two seconds. */
+async function inSharedCache(sql, ...values) {
+  if (Date.now() < cacheIsDownUntil) return undefined;
+  return row(sql, ...values).catch(() => {
+    cacheIsDownUntil = Date.now() + 2_000;
+  });
+}
+
+async function lookUpThroughSharedCache(key) {
+  if (await inSharedCache('SELECT 1 FROM marks WHERE key = $1', key)) return 'absent';
+  if ((await stateOf(row, key)) === 'paid') return 'done';
+  await inSharedCache('INSERT INTO marks (key) VALUES ($1) ON CONFLICT DO NOTHING', key);
+  return 'absent';
+}
 
 async function respond(request, response) {
   try {
