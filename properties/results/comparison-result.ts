@@ -205,7 +205,9 @@ export const comparisonResultSchema = z.object({
   lostProofs: z
     .array(lostProofSchema)
     .optional()
-    .describe('What is proved of the first draft and not of the second. Absent if no proof was attempted.'),
+    .describe(
+      'What lacks a proof in the second draft without being violated: a claim, or a rule that is proved of the first. Absent if no proof was attempted.',
+    ),
   claims: z
     .array(claimAnswerSchema)
     .optional()

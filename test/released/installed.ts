@@ -24,7 +24,7 @@ export interface Project extends Pick<Folder, 'path' | 'written'> {
   /** Runs `finality`, and returns what it has printed. */
   expectResult(line: string, exitCode: number, seen: string): string;
   /** The printed JSON has every key of the stored `json/NAME.json`. */
-  expectKeysOf(name: string, printed: string): void;
+  expectKeysOf(name: string, printed: string, emptyLists?: readonly string[]): void;
   expectExitOfNode(line: string, exitCode: number, variables?: NodeJS.ProcessEnv, subfolder?: string): void;
 }
 
@@ -77,10 +77,11 @@ export function projectOf(release: Release, committedDocuments: readonly string[
       expect([code, (out + err).replace(/\s+/g, ' ')]).toEqual([exitCode, expect.stringContaining(seen)]);
       return out;
     },
-    expectKeysOf(name, printed) {
+    expectKeysOf(name, printed, emptyLists = []) {
       const present = keysOfValue(JSON.parse(printed));
       const stored = keysOfValue(JSON.parse(textOf(`json/${name}.json`)));
-      expect(stored.filter((key) => !present.includes(key))).toEqual([]);
+      const isOfEmptyList = (key: string) => emptyLists.some((list) => key.startsWith(`.${list}[]`));
+      expect(stored.filter((key) => !present.includes(key) && !isOfEmptyList(key))).toEqual([]);
     },
     expectExitOfNode(line, exitCode, variables = {}, subfolder = '.') {
       const options = { cwd: join(path, subfolder), env: { ...process.env, ...variables }, encoding: 'utf8' } as const;

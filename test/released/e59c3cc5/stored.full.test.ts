@@ -55,7 +55,7 @@ test('the ledger of an effects file still shows the bug', () => {
 
 test('the draft of the delegation gate still fails, and the result has all its keys', () => {
   const compare = 'compare gate-reference documents/outbox.ts --on documents/hotel.task.json --workers 1 --json';
-  expectKeysOf('compare-broken', expectResult(compare, 1, 'GATE-RELEASE'));
+  expectKeysOf('compare-broken', expectResult(compare, 1, 'GATE-RELEASE'), ['lostProofs']);
 });
 
 test('the policy and the baseline fit new runs, whose results have all their keys', () => {
