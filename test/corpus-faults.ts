@@ -31,6 +31,8 @@ function recordedIn(batch: string): readonly CorpusFault[] {
 const allLabelled = (batch: string): readonly string[] => Object.keys(jsonIn(`${batch}/expected.json`));
 const violatingTraces = (batch: string): readonly string[] =>
   keysWhere<object>(jsonIn(`${batch}/expected.json`), (label) => 'violated' in label);
+const unsafeChanges = (batch: string): readonly string[] =>
+  keysWhere<{ safe: boolean }>(jsonIn(`${batch}/plan.json`), ({ safe }) => !safe);
 
 /** The names of the files of a batch that match, each cut to the first group of the pattern. */
 const filesLike =
@@ -52,7 +54,8 @@ const FAULTS_BY_LABEL: Readonly<Record<string, (batch: string) => readonly strin
     return items.filter(({ expected }) => expected === 'fails').map(({ id }) => id);
   },
   'drafts/designs': (batch) => keysWhere<string[]>(jsonIn(`${batch}/expected.json`), (claims) => claims.length > 0),
-  'drafts/proposals': (batch) => keysWhere<{ safe: boolean }>(jsonIn(`${batch}/plan.json`), ({ safe }) => !safe),
+  'drafts/proposals': unsafeChanges,
+  'drafts/roles-and-peers': unsafeChanges,
   /** The programs `events`, `kept` and `parked` have no fault, and `lib` and `sql` are shared modules. */
   'effects/kinds': filesLike(/^(?!(?:events|kept|parked|lib|sql)\.)(.*)\.mjs$/),
   /** The file `agent` has no fault. */

@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'finality-examples-'));
 
 const OF_INDEX =
-  `check checkPartyLog defineDraft defineProtocol defineSystem describeConformance doctor failureMessage prove replay runConformance
+  `check checkPartyLog compare defineDraft defineProtocol defineSystem describeConformance doctor failureMessage prove replay runConformance
   simulate testEffects testParty traceOfRun verify`.split(/\s+/);
 const OF_FAST_CHECK =
   `compositeModel compositeSchedules hooksSchedules runSchedule sagaSchedules sinkSchedules systemSchedules
@@ -36,7 +36,7 @@ beforeAll(() => {
   cpSync(join(root, 'package.json'), join(home, 'package.json'));
   symlinkSync(join(root, 'node_modules'), join(home, 'node_modules'));
   examples = readdirSync(dist, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.d.ts') && !file.startsWith('cjs'))
+    .filter((file) => file.endsWith('.d.ts') && file.startsWith('cjs'))
     .flatMap((file) => [...readFileSync(join(dist, file), 'utf8').matchAll(EXAMPLE)])
     .map(([, comment = '', name = '']) => ({ name, code: comment.replace(/^ \* ?/gm, '') }));
   return () => rmSync(home, { recursive: true, force: true });

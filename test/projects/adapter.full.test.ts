@@ -38,14 +38,19 @@ test('the adapter passes', () => {
 });
 
 test.each([
-  ['reserve', 'a new idempotency key', RETRY, NEW_KEY],
+  ['reserve', 'leaves a wrong balance .*the reply was lost', RETRY, NEW_KEY],
   ['reserve', 'takes an unclear error for a refusal', RETRY, "() => ({ status: 'declined' })"],
-  ['post', 'the error is ignored', /capture`, \{ method: 'POST' \}\)/, "$&.catch(() => ({ status: 'captured' }))"],
+  [
+    'post',
+    'leaves a wrong balance .*capture: the request was lost',
+    /capture`, \{ method: 'POST' \}\)/,
+    "$&.catch(() => ({ status: 'captured' }))",
+  ],
   ['lookup', 'takes a failed look-up for absent', 'payment = await find(key)', '$&.catch(() => {})'],
 ])('%s fails with "%s"', (hook, words, from, to) => {
   project.edit('hooks.mjs', from, to);
   project.edit('hooks.spec.mjs', '...options', `$&, cases: ['hooks-${hook}-meets-faults']`);
-  expect(failuresOf('conformance')).toEqual([expect.stringMatching(`the hook ${hook} .*${words}`)]);
+  expect(failuresOf('conformance')).toEqual([expect.stringMatching(`the hook ${hook}.* ${words}`)]);
 });
 
 test('fast-check shrinks the new idempotency key to one fault', () => {
