@@ -179,26 +179,29 @@ test('a suite leaves one record, which counts only if it is whole and its source
   expect(judged().code).toBe(1);
 });
 
+/** The books of these hooks are in memory, where the whole suite neither sees them nor can let time pass. */
+const WHOLE = { ...STORED, acceptWarnings: ['books-not-seen', 'clock-not-moved:hooks'] };
+
 fullTest('a suite that is given the baseline skips the tests of an accepted bug, and fails for any other', async () => {
-  await shown(cards(leavesNoMark), STORED);
+  await shown(cards(leavesNoMark), WHOLE);
   gate('--write-policy', 'policy.json');
   judged('--baseline=known.json', '--update-baseline', '--reason=later', '--owner=cards', '--expires=2099-01-01');
   vi.stubEnv('FINALITY_GATE_POLICY', 'policy.json');
   expect((await shown(cards(leavesNoMark), { ...FEW, ...STORED })).failed).toHaveLength(2);
   vi.stubEnv('FINALITY_GATE_BASELINE', 'known.json');
-  const { failed, skipped } = await shown(cards(leavesNoMark), STORED);
+  const { failed, skipped } = await shown(cards(leavesNoMark), WHOLE);
   expect([failed, skipped]).toEqual([[], expect.arrayContaining([expect.stringMatching(/^accepted by the baseline/)])]);
   expect(report('markdown')).toContain('| random schedules | 24 |');
   const withNewBug = cards(leavesNoMark, refusesARepeat);
-  expect((await shown(withNewBug, STORED, /^hooks-repeats:/)).failed).toHaveLength(1);
-  const onlyInTheSearch = await shown(cards(refusesARepeat), { ...STORED, searchOnly: true });
+  expect((await shown(withNewBug, WHOLE, /^hooks-repeats:/)).failed).toHaveLength(1);
+  const onlyInTheSearch = await shown(cards(refusesARepeat), { ...WHOLE, searchOnly: true });
   expect(onlyInTheSearch.failed).toEqual([expect.stringContaining('The CI gate will refuse this run')]);
 });
 
 fullTest('a baseline accepts a bug that a case and the search find, and refuses a new one', async () => {
   const anew = (hooks: CreateHooks) => {
     rmSync('.finality', { recursive: true, force: true });
-    return shown(hooks, STORED);
+    return shown(hooks, WHOLE);
   };
   expect((await anew(cards())).skipped).toHaveLength(6);
   gate('--write-policy', 'policy.json');
