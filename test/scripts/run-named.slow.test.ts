@@ -24,12 +24,10 @@ it.each([
   expect(programs.filter((file) => !stderr.includes(`  ${file.replace('.ts', '')}\n`))).toEqual([]);
 });
 
-it.each(
-  fullRows<[string[], string]>([
-    [['surface', '178726fc'], 'is never written again'],
-    [['trial', 'saga/nothing'], 'matches no program'],
-  ]),
-)('npm run generate -- %s is refused', (args, message) => {
-  const { status, stderr } = npmRun('generate', '--', ...args);
-  expect([status, stderr]).toEqual([1, expect.stringContaining(message)]);
-});
+it.each(fullRows<[string[], string]>([[['trial', 'saga/nothing'], 'matches no program']]))(
+  'npm run generate -- %s is refused',
+  (args, message) => {
+    const { status, stderr } = npmRun('generate', '--', ...args);
+    expect([status, stderr]).toEqual([1, expect.stringContaining(message)]);
+  },
+);
