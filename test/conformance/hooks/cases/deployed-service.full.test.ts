@@ -204,7 +204,7 @@ test(
   KNOWN,
   async () => {
     const { exitCode, result, text } = await tested('shared cache', ['post-statements'], DEFAULTS);
-  expect([exitCode, warningsIn(result)], text).toEqual([1, []]);
+    expect([exitCode, warningsIn(result)], text).toEqual([1, []]);
   },
 );
 
