@@ -2,10 +2,7 @@
  * Kills replicas of the hooks or of their service for the attempts that need a single process, and starts them again afterwards. `jobs.recountProcesses()` must
  * follow each such change, and `driver.prepare()` starts any hooks that were killed.
  */
-import { sleep } from '../../io/clock.ts';
-import { MAX_LAG_MS } from '../record/retries.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import type { Attempt } from './interrupt.ts';
 
 /** Starts each replica of the hooks and of their service that does not run. */
 export async function startAllReplicas({ driver, jobs }: HooksTrial): Promise<void> {
@@ -50,14 +47,4 @@ export function atReplicaToBeKilled<Result>(trial: HooksTrial, attempt: () => Pr
     await startAllReplicas(trial);
     return result;
   });
-}
-
-/**
- * Call this after an attempt. It acts only in the rerun on one process of an attempt that has failed on two. A process that has met a fault may bypass its
- * cache until it has connected again, so at first only the other replica shows a stale entry. One process shows that entry too, a little later.
- */
-export async function lookUpAfterRecovery(trial: HooksTrial, { called: { order }, row }: Attempt): Promise<void> {
-  if (trial.runSetup.replicaStage !== 'alone' || row?.fault === undefined || order.phase !== 'posted') return;
-  await sleep(MAX_LAG_MS);
-  await trial.calls.untilDefinite('lookUp', order);
 }

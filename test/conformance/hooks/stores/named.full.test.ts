@@ -35,24 +35,65 @@ const withCache =
     };
   };
 
-async function tested(design: Parameters<typeof withCache>[0], ...cases: string[]) {
+/** Lookup remembers an absent payment, and post removes that entry. After an error, the hooks do without the cache for two seconds. */
+const withMemoryOfAbsence =
+  (design: 'post ignores the error' | 'post passes the error on'): CreateHooks =>
+  async ({ databaseUrls = {} }) => {
+    const wallet = await hooksOf('redis', 'atomic')({ databaseUrl: databaseUrls.books });
+    const withoutRetries = { autoResendUnfulfilledCommands: false, commandTimeout: 500 };
+    const cache = new Redis(databaseUrls.cache ?? '', withoutRetries).on('error', () => {});
+    let isDownUntil = 0;
+    async function ifCacheIsUp(command: () => Promise<unknown>) {
+      if (Date.now() < isDownUntil) return undefined;
+      return command().catch(() => {
+        isDownUntil = Date.now() + 2_000;
+      });
+    }
+    return {
+      ...wallet,
+      async post(order) {
+        const markAsPosting = () => cache.set(order.key, 'posting');
+        await (design === 'post ignores the error' ? ifCacheIsUp(markAsPosting) : markAsPosting());
+        return wallet.post(order);
+      },
+      async lookup(order) {
+        if ((await ifCacheIsUp(() => cache.get(order.key))) === 'absent') return 'absent';
+        const outcome = await wallet.lookup(order);
+        if (outcome === 'absent') await ifCacheIsUp(() => cache.set(order.key, 'absent', 'NX'));
+        return outcome;
+      },
+      close: () => Promise.all([cache.disconnect(), wallet.close()]),
+    };
+  };
+
+async function tested(createHooks: CreateHooks, ...cases: string[]) {
   const { ledger, close } = ledgerOf('redis', 'atomic');
   const database = { books: { kind: 'redis' }, cache: { kind: 'redis' } } as const;
-  return runConformance('hooks', withCache(design), { ledger, database, cases }).finally(close);
+  return runConformance('hooks', createHooks, { ledger, database, cases }).finally(close);
 }
 
 test('a flag in a second store, which lookup trusts, fails', KNOWN, async () => {
-  const { result, text } = await tested('lookup trusts the cache', 'hooks-post-statements');
+  const { result, text } = await tested(withCache('lookup trusts the cache'), 'hooks-post-statements');
   expect(blamedIn(result), text).toEqual(['lookUp hooks/look-up-lags']);
 });
 
+test('a stale entry fails although the hooks bypass their cache for a while after its fault', KNOWN, async () => {
+  const { result, text } = await tested(withMemoryOfAbsence('post ignores the error'), 'hooks-post-statements');
+  expect(blamedIn(result), text).toEqual([expect.stringMatching(/^lookUp /)]);
+});
+
+test('the same cache passes if post does not go on after the error', async () => {
+  const { exitCode, text } = await tested(withMemoryOfAbsence('post passes the error on'), 'hooks-post-statements');
+  expect(exitCode, text).toBe(0);
+});
+
 test('the clock of the second store moves too', async () => {
-  const { result, text } = await tested('short TTL', 'hooks-time');
+  const { result, text } = await tested(withCache('short TTL'), 'hooks-time');
   expect(blamedIn(result), text).toEqual(['post hooks/hold-not-posted']);
 });
 
 test('right hooks pass, and the plan names each store', async () => {
-  const { text, record } = await tested('right', 'hooks-post-statements', 'hooks-time');
+  const { text, record } = await tested(withCache('right'), 'hooks-post-statements', 'hooks-time');
   expect(text).toContain('held: 2 passed');
   expect(Object(record?.header.plan).effort.with).toEqual(
     expect.arrayContaining(['the store books', 'the store cache']),
