@@ -12,6 +12,8 @@ const PLAIN = {
     ledger: ledgerOf('inside', 'atomic').ledger,
     provider: { run: 'node test/conformance/hooks/one-verdict/wallet/whole-server.mjs' },
     database: { kind: 'postgres', setup },
+    /** The wallet knows no currency, and a release does not know the id of that warning. */
+    failOnWarnings: false,
   },
 };
 
