@@ -7,7 +7,7 @@ import { readProcFile } from '../../io/launch/tree.ts';
 import { DAY, SECOND } from '../effects-file/lengths.ts';
 import { OffClockDetector } from './off-clock-detector.ts';
 import type { SharedClock } from './shared-clock.ts';
-import { Thread, threadIdsOf } from './threads.ts';
+import { startTickOf, Thread, threadIdsOf } from './threads.ts';
 import { armedTimersOf } from './unseen-waits.ts';
 import { type Sleeper, wakeOrder } from './wake-order.ts';
 import { type DueUntil, NOTHING_IS_DUE, WatchedThread } from './watched-thread.ts';
@@ -40,6 +40,8 @@ interface Broker {
 interface Follower {
   /** The process's threads, by thread id. */
   readonly threads: Map<number, WatchedThread>;
+  /** With its id, this identifies the process. Once a process has ended, Linux gives its id to another one. */
+  readonly startTick: number;
   readonly parent: number;
   readonly broker: Broker | undefined;
   /** Undefined until it is known that the process has loaded its program. A `housekeeping` process is not polled. */
@@ -59,6 +61,9 @@ type Poll = 'ran' | 'quiet' | 'given up';
 
 /** Field 4 of the process's `stat`, which is the second after its name. */
 const parentOf = (pid: number): number => Number(readProcFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[1]);
+
+/** The id may belong to a process of somebody else by now, which the signal that wakes a thread would kill. */
+const hasEnded = (pid: number, { startTick }: Follower): boolean => startTickOf(pid) !== startTick;
 
 export class Followers {
   readonly clock: SharedClock;
@@ -90,12 +95,23 @@ export class Followers {
   }
 
   add(pid: number | undefined): void {
-    if (pid === undefined || this.processes.has(pid)) return;
+    if (pid === undefined) return;
+    const known = this.processes.get(pid);
+    if (known !== undefined && !hasEnded(pid, known)) return;
+    this.forget(pid);
     const parent = parentOf(pid);
     const broker = this.brokers.find(({ pids }) => pids.includes(pid)) ?? this.processes.get(parent)?.broker;
     const role = broker === undefined ? undefined : 'store';
     const timers = { firstOffset: this.clock.offset, timersDueAfterMs: FIRST_LOOK_AT_TIMERS_MS };
-    this.processes.set(pid, { threads: new Map(), parent, broker, role, isActive: false, ...timers });
+    this.processes.set(pid, {
+      threads: new Map(),
+      startTick: startTickOf(pid),
+      parent,
+      broker,
+      role,
+      isActive: false,
+      ...timers,
+    });
   }
 
   /**
@@ -124,14 +140,14 @@ export class Followers {
 
   close(): void {
     clearTimeout(this.reminder);
-    for (const { threads } of this.processes.values()) for (const { thread } of threads.values()) thread.close();
-    this.processes.clear();
+    for (const pid of this.processes.keys()) this.forget(pid);
     this.clock.close();
   }
 
   /** The processes of the program, without those of its stores. */
   get programIds(): readonly number[] {
     this.addNewProcesses();
+    for (const [pid, follower] of this.processes) if (hasEnded(pid, follower)) this.forget(pid);
     /** A store starts a process for each connection, which may have no role yet. */
     const isOfProgram = (pid: number, { role }: Follower): boolean =>
       role === undefined ? !STORE.test(readProcFile(`${pid}/comm`)) : role === 'program';
@@ -226,7 +242,7 @@ export class Followers {
       if (role === 'housekeeping') continue;
       const ownDueUntil = broker?.timers === 'idle' ? NOTHING_IS_DUE : dueUntil;
       const isNew = threads.size === 0;
-      if (isNew) this.updateThreads(pid, threads);
+      if (isNew) this.updateThreads(pid, follower);
       let hasRun = isNew && threads.size > 0;
       for (const watched of threads.values()) {
         /** Only an active process can have woken a parked thread. If it does so later in this poll, the next poll sees that. */
@@ -242,15 +258,23 @@ export class Followers {
       /** A process in which no thread has run stops being active. */
       follower.isActive = hasRun;
       /** Only a process that has run can have new threads. */
-      if (hasRun) this.updateThreads(pid, threads);
-      if (threads.size === 0) this.processes.delete(pid);
+      if (hasRun) this.updateThreads(pid, follower);
+      if (threads.size === 0 && this.processes.get(pid) === follower) this.forget(pid);
       hasAnyRun ||= hasRun;
     }
     return hasAnyRun ? 'ran' : 'quiet';
   }
 
-  private updateThreads(pid: number, threads: Map<number, WatchedThread>): void {
-    const tids = threadIdsOf(pid);
+  private forget(pid: number): void {
+    for (const { thread } of this.processes.get(pid)?.threads.values() ?? []) thread.close();
+    this.processes.delete(pid);
+  }
+
+  private updateThreads(pid: number, follower: Follower): void {
+    const { threads } = follower;
+    const listed = threadIdsOf(pid);
+    const hasNewThread = listed.some((tid) => !threads.has(tid));
+    const tids = hasNewThread && hasEnded(pid, follower) ? [] : listed;
     for (const [tid, { thread }] of threads) {
       if (tids.includes(tid)) continue;
       thread.close();

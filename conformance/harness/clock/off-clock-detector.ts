@@ -7,7 +7,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { readProcFile, undefinedIfThrows } from '../../io/launch/tree.ts';
 import { isContainerClient, isLoadingTool, whyLibraryCannotReach } from './executables.ts';
 import type { SharedClock } from './shared-clock.ts';
-import { type Thread, tracerOf } from './threads.ts';
+import { startTickOf, type Thread, tracerOf } from './threads.ts';
 import { timedCallOf } from './unseen-waits.ts';
 
 const WITHOUT_VARIABLES = 'it was started without LD_PRELOAD or FINALITY_CLOCK';
@@ -15,9 +15,6 @@ const NOT_LAUNCHED =
   'the launcher could not start it: that needs a 64-bit program without setuid, which a process on the clock starts by execve, execvp or posix_spawn';
 
 const programOf = (pid: number): string | undefined => undefinedIfThrows(() => readlinkSync(`/proc/${pid}/exe`));
-
-/** When the process began, in ticks since the machine did: field 22 of its `stat`, counted from field 3, which follows its name. */
-const startTickOf = (pid: number): number => Number(readProcFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
 
 export class OffClockDetector {
   /** Describes the first process that was found off the clock. */

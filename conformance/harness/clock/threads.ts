@@ -10,6 +10,12 @@ const buffer = Buffer.alloc(1_024);
 export const threadIdsOf = (pid: number): readonly number[] =>
   (undefinedIfThrows(() => readdirSync(`/proc/${pid}/task`)) ?? []).map(Number);
 
+/**
+ * When the process began, in ticks since the machine did, or NaN if it is gone. That is field 22 of its `stat`, counted from field 3, which follows its name.
+ */
+export const startTickOf = (pid: number): number =>
+  Number(readProcFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
+
 /** The state follows the name of the program, which is in brackets and may have any character. */
 const stateIn = (stat: string): string => (stat === '' ? 'Z' : stat.charAt(stat.lastIndexOf(')') + 2));
 

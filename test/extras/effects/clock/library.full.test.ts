@@ -109,6 +109,17 @@ it('sends no signal to the id of a process that was killed in its sleep, since a
   expect(wake.mock.calls.flat(2).map(({ pid }) => pid)).not.toContain(child.pid);
 });
 
+it('does not kill a bystander that has got the id of a process which no poll has seen end', () => {
+  const namespace = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child', '--mount-proc'];
+  const printed = execFileSync('unshare', [
+    ...namespace,
+    process.execPath,
+    join(HERE, 'programs/reused-id.ts'),
+    folder,
+  ]);
+  expect(JSON.parse(String(printed))).toEqual({ hasSameId: true, hasSurvived: true, isFollowed: false });
+});
+
 it('sends no signal to another process whose id a program has in its own PID namespace', async () => {
   const bystander = spawn('sleep', ['900'], { stdio: 'ignore' });
   onTestFinished(() => void bystander.kill('SIGKILL'));
