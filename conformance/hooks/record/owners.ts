@@ -38,6 +38,10 @@ export const wasOpenAt = (
   time: number,
 ): boolean => beganAt <= time && time <= endedAt;
 
+/** A store may know a reversal only by the key of its payment. */
+const isForAnyOf = (orders: readonly Order[], { order }: CallRecord): boolean =>
+  orders.some((each) => each === order || each === order.parent);
+
 const valuesOf = ({ pieces, firstRow }: StatementContents): readonly Value[] => [
   ...pieces.flatMap((piece) => (typeof piece === 'string' ? [] : [piece.value])),
   ...firstRow.map(({ value }) => value),
@@ -63,7 +67,7 @@ function isOfJob(transaction: readonly Named[], calls: readonly CallRecord[]): b
   if (!transaction.some(({ statement }) => isWrite(statement))) return false;
   const beganAt = transaction[0]?.statement.beganAt ?? 0;
   const orders = transaction.flatMap((each) => each.orders);
-  const earlier = calls.filter((called) => orders.includes(called.order) && called.beganAt <= beganAt);
+  const earlier = calls.filter((called) => isForAnyOf(orders, called) && called.beganAt <= beganAt);
   const hadEnded = (called: CallRecord): boolean =>
     !wasOpenAt(called, beganAt) && isDefinite(called.outcome ?? 'unknown');
   /** A *helper* order only answers a question of the suite, and `calls` lacks its calls. */
@@ -95,7 +99,7 @@ function senderOf(
     });
   const mayHaveSent = (called: CallRecord): boolean =>
     !wasPausedThen(called) && (called.hook !== 'lookUp' || namedBy === 'key');
-  const ofOrders = calls.filter((called) => orders.includes(called.order) && mayHaveSent(called));
+  const ofOrders = calls.filter((called) => isForAnyOf(orders, called) && mayHaveSent(called));
   const open = ofOrders.filter((called) => wasOpenAt(called, statement.beganAt));
   const openAtBegin = ofOrders.filter((called) => wasOpenAt(called, transactionBeganAt));
   /** A call may join a transaction that another has left open, and a COMMIT may come after the response of its call. */
@@ -118,7 +122,7 @@ export function withOrdersAndCalls(
   const paused: OwnedStatement[] = [];
   return named.map((each) => {
     const { statement, orders, namedBy } = each;
-    const concerns = (called: CallRecord): boolean => namedBy === undefined || orders.includes(called.order);
+    const concerns = (called: CallRecord): boolean => namedBy === undefined || isForAnyOf(orders, called);
     const isDuringCall = calls.some((called) => wasOpenAt(called, statement.beganAt) && concerns(called));
     const called = namedBy === undefined || mayBeOfJob.has(each) ? undefined : senderOf(each, calls, paused);
     const owned = { ...each, isDuringCall, called };

@@ -26,13 +26,13 @@ export class Script {
   private readonly account = {};
   private readonly transactions = new Map<string, Transaction>();
 
-  /** All orders have one account. Returns the order with its key. */
-  order(): Order & { readonly key: string } {
+  /** All orders have one account. Returns the order with its key. A reversal has a `parent`. */
+  order(kind: Pick<Order, 'parent'> = {}): Order & { readonly key: string } {
     const number = this.history.orders.length + 1;
     const key = String(number).repeat(32).replace(/^./, 'a');
     const call = { ...CALL, reservationId: key, handleId: `run.handle-${number}`, act: { account: ACCOUNT } };
     const state = { phase: 'new', money: { state: 'none' } } as const;
-    const order = { name: `key-${number}`, key, call, account: this.account, ...state };
+    const order = { name: `key-${number}`, key, call, account: this.account, ...state, ...kind };
     this.history.add({ type: 'new order', order });
     return order;
   }

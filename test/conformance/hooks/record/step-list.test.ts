@@ -56,6 +56,17 @@ test('a lookup is not named for a transaction that has only an account', () => {
   expect(script.report(WRONG_BALANCE, order).join('\n')).toContain('> connection 1  UPDATE accounts');
 });
 
+test('a reversal is named for a statement that has only the key of its payment', () => {
+  const script = new Script();
+  const payment = script.order();
+  script.call('post', payment)('done');
+  const reversal = script.order({ parent: payment });
+  const end = script.call('post', reversal);
+  script.sql('a', 'DELETE FROM payments WHERE key = $1', { parameters: [payment.key] });
+  end('done');
+  expect(script.report(WRONG_BALANCE, reversal).join('\n')).toMatch(/\(key-2\) {2}DELETE FROM payments/);
+});
+
 test('an open call is not named for a transaction that a job is known to send', () => {
   const script = new Script();
   const order = script.order();
