@@ -63,6 +63,7 @@ export const wallet =
         if (is('expiry keeps the money') && age > hold.seconds) hold.amount = 0;
         if (hold.state === 'held' && age > (afterSeconds ?? hold.seconds))
           giveBack(books, Object.assign(hold, { hasExpired: true }));
+        if (is('a refunded hold expires') && hold.state === 'refunded' && age > hold.seconds) giveBack(books, hold);
         if (is('prunes old keys') && hold.state !== 'held' && age > WEEK) delete books.holds[key];
         if (is(`purges ${hold.state}`) && age > 86_400) delete books.holds[key];
       }
@@ -131,6 +132,17 @@ export const wallet =
         if (books.holds[key].state === 'held') giveBack(books, books.holds[key]);
         purgeByTimer(key, 'released');
         return 'done';
+      }),
+      ...((is('refunds') || is('a refunded hold expires')) && {
+        reverse: atomic((books, { key, parentKey }) => {
+          const payment = books.holds[parentKey ?? ''];
+          if (books.holds[key]) return 'done';
+          if (payment?.state !== 'posted') return 'refused';
+          books.holds[key] = { ...payment };
+          payment.state = 'refunded';
+          add(books, payment.account, payment.amount);
+          return 'done';
+        }),
       }),
       lookup({ key }) {
         const listed = Object.entries(booksIn(dataDir).holds).slice(is('reads one page') ? -100 : 0);

@@ -20,6 +20,13 @@ test.each(['refuses more than a week', 'throws for more than a week', 'prunes ol
   },
 );
 
+test('a payment that was reversed must not give its money back again when the time of its hold is over', async () => {
+  const wrong = await runConformance('hooks', wallet('a refunded hold expires'), { ledger, cases });
+  expect(blamedIn(wrong.result), wrong.text).toEqual([expect.stringContaining('hooks/wrong-balance')]);
+  const right = await runConformance('hooks', wallet('refunds'), { ledger, cases });
+  expect(right.exitCode, right.text).toBe(0);
+});
+
 test('a wallet that never checks its funds is not blamed for a hold that ends early', async () => {
   const { result, text } = await runConformance('hooks', wallet('overdraws'), { ledger, cases });
   expect(blamedIn(result), text).not.toContain('reserve hooks/hold-ends-early');
