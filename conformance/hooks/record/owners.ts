@@ -102,8 +102,9 @@ function senderOf(
   const ofOrders = calls.filter((called) => isForAnyOf(orders, called) && mayHaveSent(called));
   const open = ofOrders.filter((called) => wasOpenAt(called, statement.beganAt));
   const openAtBegin = ofOrders.filter((called) => wasOpenAt(called, transactionBeganAt));
-  /** A call may join a transaction that another has left open, and a COMMIT may come after the response of its call. */
-  const candidates = [open.filter((called) => openAtBegin.includes(called)), open, openAtBegin];
+  /** A call may join a transaction that another has left open, and a COMMIT may come after the response of its call. Any other late statement may be a job's. */
+  const endsTransaction = statement.kind === 'commit' || statement.kind === 'rollback';
+  const candidates = [open.filter((called) => openAtBegin.includes(called)), open, endsTransaction ? openAtBegin : []];
   const best = candidates.find(({ length }) => length > 0);
   return best?.length === 1 ? best[0] : undefined;
 }

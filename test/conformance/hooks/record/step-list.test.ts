@@ -67,6 +67,16 @@ test('a reversal is named for a statement that has only the key of its payment',
   expect(script.report(WRONG_BALANCE, reversal).join('\n')).toMatch(/\(key-2\) {2}DELETE FROM payments/);
 });
 
+test('a call is not named for a write after its response, although that transaction began during the call', () => {
+  const script = new Script();
+  const order = script.order();
+  const end = script.call('reserve', order);
+  script.sql('timer', 'BEGIN');
+  end('done');
+  script.sql('timer', 'DELETE FROM holds WHERE key = $1', { parameters: [order.key] });
+  expect(script.report(WRONG_BALANCE, order).join('\n')).toMatch(/background .*DELETE FROM holds/);
+});
+
 test('an open call is not named for a transaction that a job is known to send', () => {
   const script = new Script();
   const order = script.order();
