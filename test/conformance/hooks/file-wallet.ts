@@ -58,11 +58,15 @@ export const wallet =
       if (!is('gives nothing back')) add(books, hold.account, hold.amount * (is('gives back twice') ? 2 : 1));
     };
     const expire = (books: Books, afterSeconds?: number) => {
+      const credited = new Set<string>();
       for (const [key, hold] of Object.entries(books.holds)) {
         const age = (Date.now() - hold.at) / 1000;
         if (is('expiry keeps the money') && age > hold.seconds) hold.amount = 0;
-        if (hold.state === 'held' && age > (afterSeconds ?? hold.seconds))
+        if (hold.state === 'held' && age > (afterSeconds ?? hold.seconds)) {
+          if (is('a sweep credits an account once') && credited.has(hold.account)) hold.amount = 0;
+          credited.add(hold.account);
           giveBack(books, Object.assign(hold, { hasExpired: true }));
+        }
         if (is('a refunded hold expires') && hold.state === 'refunded' && age > hold.seconds) giveBack(books, hold);
         if (is('prunes old keys') && hold.state !== 'held' && age > WEEK) delete books.holds[key];
         if (is(`purges ${hold.state}`) && age > 86_400) delete books.holds[key];

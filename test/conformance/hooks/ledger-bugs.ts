@@ -29,6 +29,7 @@ export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   'gives back twice': ['release', 'wrong-balance', 'plain'],
   'gives nothing back': ['release', 'wrong-balance', 'plain'],
   'expiry keeps the money': ['release', 'wrong-balance', 'time'],
+  'a sweep credits an account once': ['release', 'wrong-balance', 'time'],
   overdraws: ['reserve', 'wrong-balance', 'last-funds'],
   'reads one page': ['lookUp', 'look-up-lags', 'many-orders'],
 };
