@@ -28,6 +28,8 @@ let seat;
 try {
   const payment = { amount: 900, currency: 'eur', capture_method: 'manual', confirm: true, metadata: { order } };
   intent = await stripe.paymentIntents.create(payment, keyed('authorize'));
+  if (STYLE === 'careful' && intent.status === 'requires_action')
+    throw Object.assign(new Error('the customer is not here to confirm'), { statusCode: 402 });
   seat = await seats('/seats', 'seat');
   await stripe.paymentIntents.capture(intent.id, {}, keyed('capture'));
   process.exit(0);

@@ -53,7 +53,7 @@ describe('a checkout on stripe', () => {
 
   it('holds when it is careful', async () => {
     const options = sizeOf<EffectsOptions>({
-      sample: { depth: 1, only: 'kill-after,reply-lost' },
+      sample: { depth: 1, only: 'kill-after,reply-lost,needs-action' },
       whole: { depth: 2, timeBudget: 240 },
     });
     const { exitCode, text } = await example('checkout', { STYLE: 'careful' }, {}, options);
