@@ -1,6 +1,6 @@
 /**
  * A *lane* is a group of test files that CI can run by itself, as in `.ci/full hooks`. This file says which lane a test file belongs to.
- * `.ci/lanes.json` lists the patterns of each lane: `FOLDER/**` is a folder with all that is in it, and `FOLDER/*` only the files directly in it.
+ * `.ci/lanes.json` lists the folders of each lane as patterns: `FOLDER/**` is a folder with all that is in it, and `FOLDER/*` only the files directly in it.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,11 +8,17 @@ import { fileURLToPath } from 'node:url';
 
 export const ROOT: string = fileURLToPath(new URL('../..', import.meta.url));
 
-export const PATTERNS_BY_LANE: Readonly<Record<string, readonly string[]>> = JSON.parse(
+export interface LaneSettings {
+  /** How many slow files `.ci/full` runs at once. A lane whose tests often wait in real time needs more of them to keep two cores busy. */
+  readonly filesAtOnce: number;
+  readonly folders: readonly string[];
+}
+
+export const SETTINGS_BY_LANE: Readonly<Record<string, LaneSettings>> = JSON.parse(
   readFileSync(join(ROOT, '.ci/lanes.json'), 'utf8'),
 );
 
-export const LANES: readonly string[] = Object.keys(PATTERNS_BY_LANE);
+export const LANES: readonly string[] = Object.keys(SETTINGS_BY_LANE);
 
 export function matches(pattern: string, path: string): boolean {
   const folder = dirname(pattern);
@@ -20,8 +26,8 @@ export function matches(pattern: string, path: string): boolean {
 }
 
 /** Of two patterns that match the same path, the longer one names the inner folder. */
-const INNERMOST_FIRST = Object.entries(PATTERNS_BY_LANE)
-  .flatMap(([lane, patterns]) => patterns.map((pattern) => ({ lane, pattern })))
+const INNERMOST_FIRST = Object.entries(SETTINGS_BY_LANE)
+  .flatMap(([lane, { folders }]) => folders.map((pattern) => ({ lane, pattern })))
   .sort((a, b) => b.pattern.length - a.pattern.length);
 
 /** The lane of the innermost folder that has one. `path` begins at the root of the repository. */

@@ -24,6 +24,7 @@ const GENERATORS = new Map<string, string>([
   ['signed-examples', 'tsx scripts/sign-examples.ts'],
   script('history'),
   script('draws'),
+  script('seconds'),
 
   script('trial'),
   script('caught-programs'),

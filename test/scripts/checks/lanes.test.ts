@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { caseIn, recordedCases } from '../../../scripts/checks/found-cases.ts';
-import { LANES, laneOf, matches, PATTERNS_BY_LANE, ROOT, testFiles } from '../../../scripts/checks/lanes.ts';
+import { LANES, laneOf, matches, ROOT, SETTINGS_BY_LANE, testFiles } from '../../../scripts/checks/lanes.ts';
 import { LONGEST } from '../../../scripts/checks/longest-first.ts';
 import { roundOf, variesWithSeed } from '../../../scripts/checks/searches.ts';
 import { code, sources } from '../../sources.ts';
@@ -29,7 +29,7 @@ test.each([
 });
 
 test('each folder of a lane has tests', () => {
-  const patterns = Object.values(PATTERNS_BY_LANE).flat();
+  const patterns = Object.values(SETTINGS_BY_LANE).flatMap(({ folders }) => folders);
   expect(patterns.filter((pattern) => !tests.some(({ path }) => matches(pattern, path)))).toEqual([]);
 });
 

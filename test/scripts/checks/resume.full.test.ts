@@ -38,7 +38,10 @@ function repositoryWith(body: string) {
   appendFileSync(at('.ci/install.sh'), 'install_all() { :; }\n');
   const files = {
     '.gitignore': 'node_modules\n.finality\nignored\n',
-    '.ci/lanes.json': JSON.stringify({ one: ['test/one/**'], two: ['test/two/**'] }),
+    '.ci/lanes.json': JSON.stringify({
+      one: { filesAtOnce: 1, folders: ['test/one/**'] },
+      two: { filesAtOnce: 1, folders: ['test/two/**'] },
+    }),
     'package.json': '{ "type": "module" }',
     'vitest.config.js': `export default { cacheDir: 'ignored', test: { tags: [{ name: 'known' }] } };`,
     'ignored/broken': '',

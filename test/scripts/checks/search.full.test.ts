@@ -16,7 +16,7 @@ function repositoryWith(tests: string) {
     cpSync(join(ROOT, name), join(path, name), { recursive: true });
   for (const name of ['conformance', 'node_modules']) symlinkSync(join(ROOT, name), join(path, name));
   mkdirSync(join(path, '.ci'));
-  written('.ci/lanes.json', '{ "only": ["test/*"] }');
+  written('.ci/lanes.json', '{ "only": { "folders": ["test/*"] } }');
   written('package.json', '{ "type": "module" }');
   written('test/a.full.test.ts', HEAD + tests);
   const run = (script: string, ...words: string[]) =>
