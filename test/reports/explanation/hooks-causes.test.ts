@@ -1,8 +1,9 @@
 /** The cause of a failure of hooks says what the run has shown, and its fix follows from the kind of interruption. */
-import { expect, test } from 'vitest';
+import { expect, expectTypeOf, test } from 'vitest';
 import type { ViolationCode } from '../../../conformance/hooks/record/violation.ts';
 import { type Circumstances, HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
 import { explain } from '../../../reports/explanation/index.ts';
+import { causeAfter, fixAfter } from '../../sentences.ts';
 
 const adviceFor = (code: ViolationCode, facts: Readonly<Record<string, string>>) =>
   explain({
@@ -19,63 +20,65 @@ const adviceFor = (code: ViolationCode, facts: Readonly<Record<string, string>>)
     reasons: [{ rule: 'HOOK-POST', code, facts: { hook: 'post', ...facts }, events: [] }],
   });
 
-test.each<[Circumstances, string | null]>([
-  [{ after: 'plain call' }, 'these steps have no fault and no concurrent call'],
-  [
-    { after: 'rival of another key', interrupted: 'reserve' },
-    'it fails if a call for another order runs during reserve. The same calls pass one after the other',
-  ],
-  [
-    { after: 'error', at: 'store', interrupted: 'lookUp' },
-    'it fails if a statement or write during lookup gets an error. The same calls pass without that',
-  ],
-  [
-    { after: 'kill', killed: 'service', job: 'of the call' },
-    'it fails if the service is killed during the job that finishes a call. The same job has passed without that',
-  ],
-  [
-    { after: 'lost reply', at: 'provider', interrupted: 'post', job: 'not interrupted' },
-    'it fails if a request of post takes effect, and its reply is lost. The same calls pass without that',
-  ],
-  [
-    { after: 'wait', control: 'passed' },
-    'it fails once time has passed. The same calls pass without a wait, a fault or a kill',
-  ],
-  [
-    { after: 'restart', killed: 'service' },
-    'it fails if the service is ended and started again between two calls. The same calls pass without that',
-  ],
-  [{ after: 'unknown', needs: 'another replica' }, 'it fails with two processes of the service, and passes with one'],
-  [{ after: 'open transaction' }, 'post has responded while its transaction was open, without COMMIT or ROLLBACK'],
-  [{ after: 'wait' }, null],
-  [{ after: 'many orders' }, null],
-  [{ after: 'kill', interrupted: 'post', control: 'none' }, null],
-  [{ after: 'unknown' }, null],
-])('%j has the cause: %s', (circumstances, cause) => {
-  expect(adviceFor('hooks/wrong-balance', circumstances).cause).toBe(cause);
+const causeIn = (circumstances: Readonly<Record<string, string>>) =>
+  adviceFor('hooks/wrong-balance', circumstances).cause;
+
+// biome-ignore format: a list of words
+const AFTER = [
+  'plain call', 'repeat', 'late reserve', 'release without reservation', 'concurrent copy', 'rival of its key', 'rival of another key', 'top-up',
+  'crowd', 'lagging reads', 'kill', 'restart', 'lost request', 'late request', 'lost reply', 'error', 'unusual reply', 'wait', 'slow call',
+  'pending operation', 'open transaction', 'many orders', 'unknown',
+] as const;
+const OPTIONAL = {
+  interrupted: ['lookUp'],
+  at: ['provider', 'store'],
+  killed: ['service', 'one replica'],
+  job: ['of the call', 'timed', 'not interrupted'],
+  control: ['passed', 'none'],
+  needs: ['another replica'],
+};
+
+test('the golden file has every cause, under the simplest circumstances that give it', async () => {
+  expectTypeOf<(typeof AFTER)[number]>().toEqualTypeOf<Circumstances['after']>();
+  const blocks = AFTER.flatMap((after) => {
+    const all: Record<string, string>[] = [{ after }];
+    for (const [name, values] of Object.entries(OPTIONAL))
+      all.push(...values.flatMap((value) => all.map((facts) => ({ ...facts, [name]: value }))));
+    return [...Map.groupBy(all, causeIn)].map(([cause, [simplest]]) => `${JSON.stringify(simplest)}\n  ${cause}\n`);
+  });
+  await expect(blocks.join('')).toMatchFileSnapshot('../../golden/sentences/hooks-causes.txt');
+});
+
+test.each<Circumstances>([
+  { after: 'wait' },
+  { after: 'many orders' },
+  { after: 'kill', interrupted: 'post', control: 'none' },
+  { after: 'unknown' },
+])('%j has no cause', (circumstances) => expect(causeIn(circumstances)).toBeNull());
+
+test('a job that was not interrupted is no part of the cause', () => {
+  const facts = { after: 'lost reply', at: 'provider', interrupted: 'post' } as const;
+  expect(causeIn({ ...facts, job: 'not interrupted' })).toMatch(causeAfter(facts));
 });
 
 test('no code brings a cause of its own', () => {
   for (const code of Object.keys(HOOKS_REASONS) as ViolationCode[]) expect(adviceFor(code, {}).cause, code).toBeNull();
 });
 
-test.each<[ViolationCode, Circumstances, string]>([
-  ['hooks/wrong-balance', { after: 'rival of another key' }, "lock the account's row"],
-  ['hooks/wrong-balance', { after: 'error', at: 'store', interrupted: 'post', response: 'done' }, 'also of its COMMIT'],
-  [
-    'hooks/look-up-lags',
-    { after: 'kill', at: 'store', interrupted: 'post' },
-    'let post write the money and the record of `key` in one',
-  ],
-  ['hooks/wrong-balance', { after: 'rival of its key', job: 'timed' }, 'let the job claim its work'],
-  ['hooks/wrong-balance', { after: 'wait', moved: 'another amount' }, 'whole minor units'],
-  ['hooks/twice', { after: 'lost reply', at: 'provider' }, 'derive each idempotency key'],
-  ['hooks/never-clear', { after: 'error', at: 'store' }, 'Keep no error as its result'],
-  ['hooks/never-clear', { after: 'crowd' }, 'use the connection of that transaction'],
-  ['hooks/hold-ends-early', { after: 'wait', timer: 'overflows' }, '24.8 days'],
-  ['hooks/unclear-as-refusal', { after: 'error', at: 'provider' }, 'answer refused only if the act itself is declined'],
-])('%s with %j has a fix with: %s', (code, circumstances, fix) => {
-  expect(adviceFor(code, circumstances).fix).toContain(fix);
+test.each<[ViolationCode, ofRow: Partial<Circumstances>, others?: Partial<Circumstances>]>([
+  ['hooks/wrong-balance', { after: 'rival of another key' }],
+  ['hooks/wrong-balance', { after: 'error', response: 'done' }, { at: 'store', interrupted: 'post' }],
+  ['hooks/look-up-lags', { after: 'kill', at: 'store' }, { interrupted: 'post' }],
+  ['hooks/wrong-balance', { after: 'rival of its key', job: 'timed' }],
+  ['hooks/wrong-balance', { after: 'wait', moved: 'another amount' }],
+  ['hooks/twice', { after: 'lost reply', at: 'provider' }],
+  ['hooks/never-clear', { after: 'error' }, { at: 'store' }],
+  ['hooks/never-clear', { after: 'crowd' }],
+  ['hooks/hold-ends-early', { timer: 'overflows' }, { after: 'wait' }],
+  ['hooks/unclear-as-refusal', {}, { after: 'error', at: 'provider' }],
+])('%s has the fix of the row for %j', (code, ofRow, others = {}) => {
+  const facts = others.interrupted === undefined ? {} : { interrupted: others.interrupted };
+  expect(adviceFor(code, { ...ofRow, ...others }).fix).toMatch(fixAfter(code, ofRow, facts));
 });
 
 test('the facts that only earlier releases have recorded change nothing', () => {
