@@ -108,10 +108,10 @@ test.each(HISTORIES.map((each) => [each[0], each] as const))('%s', (code, [, cla
 });
 
 test('a call to a service without keys is never to be sent again blindly', () => {
-  expect(harmOf('stands', [call('do', LOST), RESTART], NO_KEYS)?.fix).toMatch(/must look it up$/);
+  expect(harmOf('stands', [call('do', LOST), RESTART], NO_KEYS)?.reason.facts.resume).toBe('look it up');
 });
 
 test('a retry that the provider has recognized is not blamed for a later double', () => {
   const events = [call('do', FIRST, LOST), call('do', { isReplay: true }), call('do', SECOND, { key: 'new' })];
-  expect(harmOf('open', events)?.cause).toContain('it had been confirmed, and POST /do was sent again');
+  expect(harmOf('open', events)?.reason.facts.when).toBe('it had been confirmed, and POST /do was sent again');
 });

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll } from 'vitest';
 import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { FAULT_NAMES, type FaultName } from '../../../conformance/harness/search/faults.ts';
+import { adviseByCode } from '../../../extras/effects/advice/reasons.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { type EffectsOptions, type EffectsTested, testEffects } from '../../../runs/extras/effects.ts';
 import { EFFECTS } from '../../../runs/roles.ts';
@@ -59,6 +60,20 @@ export function tester(): Tester {
 
 /** The text of a report as one line, since its lines are wrapped. */
 export const flat = (text: string): string => text.replace(/\s+/g, ' ');
+
+/**
+ * The text as one line, in which the code and the facts of each reason replace the words of its cause, as in
+ * `Cause [twice/no-key when: POST /mail was sent again]`. A cause that is just one fact has no words of the table, and stays.
+ */
+export const withCodes = ({ result, text }: Pick<EffectsTested, 'result' | 'text'>): string =>
+  result.cases
+    .flatMap(({ reasons = [] }) => reasons)
+    .reduce((line, { code, facts }) => {
+      const { cause } = adviseByCode(code, facts);
+      const named = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
+      const coded = flat(`[${code} ${named.toSorted().join('; ')}]`);
+      return Object.values(facts).includes(cause) ? line : line.replaceAll(flat(cause), () => coded);
+    }, flat(text));
 
 export const reasonIn = ({ cases }: ConformanceResult, id: string): string | undefined =>
   cases.find((each) => each.id === id)?.reasons?.[0]?.code;

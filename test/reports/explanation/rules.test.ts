@@ -9,6 +9,7 @@ import { causesOf, explain } from '../../../reports/explanation/index.ts';
 import { ADVICE, type ExplanationRow, HARMS } from '../../../reports/explanation/rules/index.ts';
 import { explanationLines } from '../../../reports/text/failure.ts';
 import { ROLES } from '../../../runs/roles.ts';
+import { causeOf, harmOf, pattern } from '../../sentences.ts';
 
 const RULES = [
   ...ROLES.map(
@@ -102,19 +103,19 @@ describe('harm, cause and fix', () => {
       ...old,
       reasons: [{ rule: 'CEF-THM-I2', code, facts: { did: 'released' }, events: [] }],
     });
-    expect(explain(given('sink/timer-without-log')).cause).toBe('it released on a timer, without asking the log');
-    expect(explain(given('sink/timer-without-log')).notes.map(({ label }) => label)).not.toContain('Hint');
-    expect(explain(old).cause).toBe('likely: a promise ended although it had not read ABORT');
+    const { cause, notes } = explain(given('sink/timer-without-log'));
+    expect(cause).toMatch(pattern`^${causeOf('sink/timer-without-log', { did: 'released' })}$`);
+    expect(notes.map(({ label }) => label)).not.toContain('Hint');
+    expect(explain(old).cause).toMatch(pattern`^likely: ${causeOf('CEF-THM-I2')}$`);
     expect(explain(given('sink/of-a-later-release'))).toEqual(explain(old));
   });
 
   test('name the worst harm, and the rule that leads to it', () => {
     const [evidence] = failed('a-case', ['SAGA-15: payment takes effect once more', 'SAGA-DOUBLE: a rule']).shows;
     const reasons = [{ rule: 'SAGA-DOUBLE', code: 'saga/second-effect', facts: { call: 'payment' }, events: [] }];
-    expect(explain({ ...evidence, reasons })).toMatchObject({
-      harm: 'payment took effect twice',
-      cause: 'likely: a step has no key of its own that stays the same',
-    });
+    const { harm, cause } = explain({ ...evidence, reasons });
+    expect(harm).toMatch(pattern`^${harmOf('saga/second-effect', { call: 'payment' })}$`);
+    expect(cause).toMatch(pattern`^likely: ${causeOf('SAGA-15')}$`);
   });
 });
 

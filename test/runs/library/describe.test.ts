@@ -9,6 +9,7 @@ import {
   type TargetInput,
 } from '../../../index.ts';
 import { withoutWorld } from '../../conformance/capabilities.ts';
+import { fixOf, pattern } from '../../sentences.ts';
 
 const cases = ['good-handle-is-prepared', 'timer-log-empty', 'crash-keeps-the-promise'];
 
@@ -22,7 +23,7 @@ describe('a sink with a fault', () => {
       it: (name, body) => tests.set(name.split(':')[0] ?? '', body),
     });
     await expect(tests.get('cas-lost-to-abort')?.()).rejects.toThrow(
-      /CEF-TIM-06[\s\S]*writes ABORT: lost[\s\S]*Fix +after a refused compare-and-swap act on the returned value/,
+      pattern`CEF-TIM-06.*writes ABORT: lost.*Fix +${fixOf('composite/lost-write-ignored')}`,
     );
     await expect(tests.get('timer-log-empty')?.()).resolves.toBeUndefined();
   });

@@ -4,9 +4,9 @@ import { CAUSES_BOOKINGS } from './batches.ts';
 import { reportOf } from './judged.ts';
 
 test.each([
-  ['01-returns', /Cause .*POST \/refunds was sent again, under a new idempotency key/],
+  ['01-returns', /Cause \[twice\/new-key .*POST \/refunds was sent again]/],
   ['02-convention-registration', /Cause .*checkout#1 then sent POST \/charges .* different idempotency keys/],
-  ['03-invoice-collection', /Cause .*POST \/charges was sent again, without an idempotency key/],
+  ['03-invoice-collection', /Cause \[twice\/no-key .*POST \/charges was sent again]/],
   ['06-download-access', /mail is missing .* Cause updated answered 200/],
   ['07-seller-payout-eligibility', /Cause older ran "UPDATE sellers/],
   [
@@ -18,13 +18,16 @@ test.each([
     /> \d+ cancel#1 UPDATE stock .* Cause cancel#1 read "SELECT status .* cancel#1 then ran "UPDATE stock/,
   ],
   ['12-ride-search', /Cause cancel read .* cancel then ran "UPDATE orders/],
-  ['14-swap-fulfilment', /> \d+ fulfil#2 POST \/transfers.* Cause after the restart .* under a new idempotency key/],
+  ['14-swap-fulfilment', /> \d+ fulfil#2 POST \/transfers.* Cause \[twice\/new-key when: after the restart /],
   [
     '17-credit-top-ups',
     /Cause webhook#1 ran "INSERT INTO events .* the program was killed; then webhook#2 ran .*\(no row\)/,
   ],
-  ['18-subscriptions', /Cause in webhook, POST \/subscriptions had no effect .* yet webhook was acknowledged/],
-  ['20-order-saga', /Cause in checkout, POST \/release did not go through/],
+  [
+    '18-subscriptions',
+    /Cause in webhook, \[missing\/unclear call: POST \/subscriptions;.* said: webhook was acknowledged/,
+  ],
+  ['20-order-saga', /Cause in checkout, \[left\/undo-unconfirmed call: POST \/release]/],
 ])('the report of effects/causes-bookings/%s names the harmful step', async (program, step) => {
   expect(await reportOf(CAUSES_BOOKINGS, program)).toMatch(step);
 });
@@ -52,7 +55,7 @@ test.each([
 );
 
 test.each([
-  ['15-voucher-mail', /> \d+ send#2 POST \/mail.* Cause after the restart the request was sent again/],
+  ['15-voucher-mail', /> \d+ send#2 POST \/mail.* Cause \[twice\/no-key when: after the restart the request/],
   ['16-pool-payouts', /Cause payout#1 sent POST \/transfers .* killed; then payout#2 answered 409/],
 ])(
   'the report of effects/causes-bookings/%s, whose harmful write no book shows, names the requests around it',

@@ -4,12 +4,15 @@ import { CAUSES_MEMBERSHIPS } from './batches.ts';
 import { reportOf } from './judged.ts';
 
 test.each([
-  ['01-pocket-mail', /Cause in compose, POST \/mail had no effect/],
+  ['01-pocket-mail', /Cause in compose, \[missing\/unclear call: POST \/mail;/],
   [
     '02-payment-platform',
     /> \d+ refund POST \/refunds.* Cause .*POST \/transfers \(the reply was 503\), ran "UPDATE refunds/,
   ],
-  ['03-multiplier-game', /Cause in tick#1, POST \/credits did not go through.* Before that call it ran "UPDATE bets/],
+  [
+    '03-multiplier-game',
+    /Cause in tick#1, \[missing\/not-resumed call: POST \/credits;.* Before that call it ran "UPDATE bets/,
+  ],
   [
     '04-conference-seats',
     /Cause .*\(outside any request\) ran "DELETE FROM reservations.* neither cancelled nor refunded/,
@@ -17,7 +20,7 @@ test.each([
   ['05-antique-shop', /> \d+ payment-fails UPDATE orders/],
   ['06-invoice-checkout', /Cause pay-again sent POST \/sessions .* then page /],
   ['07-desktop-mail', /Cause .*POST \/mail \(mail took effect; the reply was 500\)/],
-  ['08-course-billing', /> \d+ refund#2 POST \/refunds.* without an idempotency key/],
+  ['08-course-billing', /> \d+ refund#2 POST \/refunds.* Cause \[twice\/no-key /],
   ['09-compute-wallets', /^(?!.*wrote only there).* Cause .*POST \/charges was sent again.* Passes /],
   ['10-job-board-plans', /premium is missing .* Cause .* then activate .* then paid /],
   ['11-rehearsal-rooms', /Cause approve-both .* 2 booking for order-1a \(confirmed, confirmed\)/],
@@ -37,7 +40,7 @@ test.each([
   ],
   [
     '19-workspace-invitations',
-    /^(?!.*wrote only there).* Cause .*POST \/mail was sent again, without an idempotency key.* Passes /,
+    /^(?!.*wrote only there).* Cause \[twice\/no-key .*POST \/mail was sent again.* Passes /,
   ],
   ['20-phone-shop', /> \d+ checkout#1 UPDATE products .* Cause checkout#1 read .* before checkout#2/],
 ])('the report of effects/causes-memberships/%s tells what led to the harm', async (program, told) => {

@@ -14,7 +14,7 @@ test.each([
   ],
   [
     '03-site-mail-queue',
-    /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/,
+    /Cause in the program \(outside any request\), \[missing\/unclear call: POST \/messages;.* to 0 \(error\) outside/,
   ],
   [
     '04-miner-withdrawals',
@@ -22,14 +22,17 @@ test.each([
   ],
   [
     '05-project-digests',
-    /started again .*> \d+ \S+ POST \/messages.* Cause after the restart the request was sent again/,
+    /started again .*> \d+ \S+ POST \/messages.* Cause \[twice\/no-lookup when: after the restart the request/,
   ],
   [
     '06-lightning-accounts',
     /Cause .* to 0 \(failed\) during pay, after it sent GET \/payments\/payment_1 \(the reply was 503\)/,
   ],
   ['07-cloud-credit-top-ups', /> \d+ topup#2 POST \/charges.* Neither call had an idempotency key/],
-  ['08-download-shop', /Cause in refund, POST \/refunds did not go through.* After that call it ran "UPDATE orders/],
+  [
+    '08-download-shop',
+    /Cause in refund, \[left\/undo-unconfirmed call: POST \/refunds].* After that call it ran "UPDATE orders/,
+  ],
   ['09-meeting-scheduler', /Cause while book#1 waited .* book#1 then sent POST \/events/],
   [
     '10-pay-later-shop',
@@ -44,7 +47,7 @@ test.each([
     '13-storefront-payment-app',
     /> \d+ refund#2 POST \/refunds.* different idempotency keys Fix .* the id of the order or refund/,
   ],
-  ['14-event-registrations', /Cause (.* at the same time|.*while \S+ waited|\S+ read ).* idempotency key/],
+  ['14-event-registrations', /Cause (.* at the same time|.*while \S+ waited|\S+ read ).*\[twice\/no-key /],
   ['15-conference-tickets', /Cause the program \(outside any request\) ran "UPDATE products SET stock = stock \+ \?/],
   ['16-merchandise-shop', /> \d+ failed UPDATE orders .* Cause failed ran "UPDATE orders/],
   [
@@ -57,7 +60,7 @@ test.each([
   ],
   [
     '19-coin-wallet',
-    /Cause in pay, POST \/transactions took effect and got no clear answer, yet pay was refused.* to 0 \(failed\) during pay/,
+    /Cause in pay, \[left\/unclear call: POST \/transactions; said: pay was refused.* to 0 \(failed\) during pay/,
   ],
   [
     '20-clothes-shop',

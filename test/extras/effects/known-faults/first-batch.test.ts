@@ -1,46 +1,33 @@
 /** The reports of the recorded failures of the first blind trial, and of its right designs under the same schedules. */
 import { expect, test } from 'vitest';
-import { failedIn, flat, reasonIn } from '../tested.ts';
+import { failedIn, reasonIn, withCodes } from '../tested.ts';
 import { FIRST_BATCH } from './batches.ts';
 import { judgedProgram } from './judged.ts';
 
-/** The reason that fits what expected.json says of each fault, and words of its cause. Model-labelled. */
-const CAUSES: readonly (readonly [code: string, words: string, variants: readonly string[]])[] = [
-  ['left/commit-refused', 'its commit was refused', ['declined-capture-closes']],
-  ['left/conflict', 'an earlier try had taken effect', ['conflict-is-failure']],
-  ['left/lookup-failed', 'then failed, yet', ['lookup-outage-fails']],
-  ['left/not-undone', 'was refused, and no undo was sent', ['sold-out-keeps-hold']],
-  ['left/repeat-refused', 'the refusal of a repeat', ['last-answer-decides']],
-  ['left/throttled', 'a 429 for the repeat', ['any-tool-error-is-no']],
-  [
-    'left/unclear',
-    'took effect and got no clear answer',
-    ['reverse-unclear-credit', 'recovery-gives-up', 'timeout-is-decline'],
-  ],
-  [
-    'left/undo-not-resumed',
-    'did not send it again',
-    ['closed-before-reversal', 'voided-before-acquirer', 'refund-not-resumed'],
-  ],
-  ['left/undo-unconfirmed', 'was not repeated until it did', ['best-effort-rollback', 'cancel-not-checked']],
-  [
-    'missing/not-resumed',
-    'did not send it again',
-    ['ticked-before-sending', 'intent-counts-as-sent', 'paid-means-active'],
-  ],
-  ['missing/refusal-forgotten', 'reported success', ['rejection-forgotten']],
-  ['missing/refused', 'was refused (', ['is-error-ignored']],
-  ['missing/unclear', 'had no effect and got no clear answer', ['capture-assumed']],
-  ['missing/undone', 'and after the restart', ['rollback-not-recorded']],
-  ['phantom/unclear', 'its undo was sent all the same', ['reverse-unclear-debit']],
-  ['seen/sequence', 'undo#2 answered', ['void-toggles']],
-  ['seen/sequence', 'then the program was killed', ['revoke-only-in-memory', 'saved-on-a-timer']],
-  ['seen/overlap', 'at the same time', ['calls-not-queued']],
-  ['served/payload', 'another payload, and was not refused', ['payload-not-compared']],
-  ['twice/lookup-too-early', 'the lookup found nothing', ['resend-when-not-found']],
+/** The reason that fits what expected.json says of each fault. If the cause is the fact `seen` alone, the row has a part of that fact. Model-labelled. */
+const CAUSES: readonly (readonly [code: string, variants: readonly string[], seen?: string])[] = [
+  ['left/commit-refused', ['declined-capture-closes']],
+  ['left/conflict', ['conflict-is-failure']],
+  ['left/lookup-failed', ['lookup-outage-fails']],
+  ['left/not-undone', ['sold-out-keeps-hold']],
+  ['left/repeat-refused', ['last-answer-decides']],
+  ['left/throttled', ['any-tool-error-is-no']],
+  ['left/unclear', ['reverse-unclear-credit', 'recovery-gives-up', 'timeout-is-decline']],
+  ['left/undo-not-resumed', ['closed-before-reversal', 'voided-before-acquirer', 'refund-not-resumed']],
+  ['left/undo-unconfirmed', ['best-effort-rollback', 'cancel-not-checked']],
+  ['missing/not-resumed', ['ticked-before-sending', 'intent-counts-as-sent', 'paid-means-active']],
+  ['missing/refusal-forgotten', ['rejection-forgotten']],
+  ['missing/refused', ['is-error-ignored']],
+  ['missing/unclear', ['capture-assumed']],
+  ['missing/undone', ['rollback-not-recorded']],
+  ['phantom/unclear', ['reverse-unclear-debit']],
+  ['seen/sequence', ['void-toggles'], 'undo#2 answered'],
+  ['seen/sequence', ['revoke-only-in-memory', 'saved-on-a-timer'], 'then the program was killed'],
+  ['seen/overlap', ['calls-not-queued'], 'at the same time'],
+  ['served/payload', ['payload-not-compared']],
+  ['twice/lookup-too-early', ['resend-when-not-found']],
   [
     'twice/new-key',
-    'under a new idempotency key',
     [
       'key-per-process',
       'attempt-in-key',
@@ -51,17 +38,17 @@ const CAUSES: readonly (readonly [code: string, words: string, variants: readonl
       'refund-key-random',
     ],
   ],
-  ['twice/no-key', 'without an idempotency key', ['reversal-without-key']],
-  ['twice/no-lookup', 'without a lookup', ['journal-after-call']],
-  ['met/copy', 'at the same time', ['gap-after-key-check']],
-  ['twice/repeat-late', 'was carried out anew', ['void-frees-the-key']],
-  ['twice/restart', 'then the program was killed', ['keys-not-reloaded']],
+  ['twice/no-key', ['reversal-without-key']],
+  ['twice/no-lookup', ['journal-after-call']],
+  ['met/copy', ['gap-after-key-check'], 'at the same time'],
+  ['twice/repeat-late', ['void-frees-the-key'], 'was carried out anew'],
+  ['twice/restart', ['keys-not-reloaded'], 'then the program was killed'],
 ];
 
 const faults = FIRST_BATCH.faults.map((fault) => ({ fault, variant: fault.name.split('/')[1] ?? '' }));
 
 test('each of the 40 faults has one cause', () => {
-  expect(CAUSES.flatMap(([, , variants]) => variants).sort()).toEqual(faults.map(({ variant }) => variant).sort());
+  expect(CAUSES.flatMap(([, variants]) => variants).sort()).toEqual(faults.map(({ variant }) => variant).sort());
   expect(faults).toHaveLength(40);
 });
 
@@ -73,10 +60,10 @@ for (const { fault, variant } of faults) {
     const firstScreen = faulty.text.split('\n').slice(0, 11).join('\n');
     expect(firstScreen).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);
     expect(firstScreen).not.toMatch(/[\da-f]{8}-[\da-f]{4}-/);
-    const [code, words] = CAUSES.find(([, , variants]) => variants.includes(variant)) ?? [];
-    expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) (Fix|Faults) /.exec(flat(faulty.text))?.[1]]).toEqual([
+    const [code, , seen] = CAUSES.find(([, variants]) => variants.includes(variant)) ?? [];
+    expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) (Fix|Faults) /.exec(withCodes(faulty))?.[1]]).toEqual([
       code,
-      expect.stringContaining(`${words}`),
+      expect.stringContaining(seen ?? `[${code} `),
     ]);
     expect(/^ {2}Fix /m.test(firstScreen), faulty.text).toBe(!code?.startsWith('seen/'));
     if (variant === 'requeued-as-new')

@@ -1,6 +1,6 @@
 /** The result and the report of a program of a batch, from its recording. */
 import { conformanceText, NO_COLOURS } from '../../../../reports/index.ts';
-import { flat } from '../tested.ts';
+import { withCodes } from '../tested.ts';
 import { type Batch, pathOfBatch } from './batches.ts';
 import { type Judged, judge, recordingOf } from './recordings.ts';
 
@@ -18,6 +18,5 @@ export function judgedProgram(batch: Batch, id: string): Promise<JudgedProgram> 
   });
 }
 
-/** The report as one line. */
-export const reportOf = async (batch: Batch, id: string): Promise<string> =>
-  flat((await judgedProgram(batch, id)).text);
+/** The report as one line, with codes and facts in place of the sentences of the table of causes. */
+export const reportOf = async (batch: Batch, id: string): Promise<string> => withCodes(await judgedProgram(batch, id));

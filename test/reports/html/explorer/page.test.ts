@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ExploredPlace, NextStep } from '../../../../properties/results/exploration.ts';
 import { type ExplorerPageContext, explorerPage } from '../../../../reports/html/explorer/page.ts';
+import { harmOf, pattern } from '../../../sentences.ts';
 import { ASSETS } from '../assets.ts';
 import { textOf } from '../timelines.ts';
 
@@ -108,7 +109,7 @@ describe('the page of a place', () => {
   });
 
   it('states the worst harm before any id', () => {
-    expect(pageOf({ violated: ['I1', 'T1'] })).toMatch(/<h1>Half of the transaction happened.* \(I1, T1\)<\/h1>/);
+    expect(pageOf({ violated: ['I1', 'T1'] })).toMatch(RegExp(pattern`<h1>${harmOf('T1')} \(I1, T1\)</h1>`, 'i'));
   });
 
   it('offers a failure file only if something is violated', () => {

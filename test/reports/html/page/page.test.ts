@@ -6,6 +6,7 @@ import { conclusionOf } from '../../../../reports/checks.ts';
 import { checksToReport } from '../../../../reports/formats/judged-checks.ts';
 import { runPage } from '../../../../reports/html/index.ts';
 import type { RunRecord } from '../../../../reports/run/record.ts';
+import { harmOf, pattern } from '../../../sentences.ts';
 import { anyRun } from '../../formats/any-run.ts';
 import { ASSETS } from '../assets.ts';
 import { TIMELINE, textOf } from '../timelines.ts';
@@ -107,7 +108,7 @@ describe('the causes on a page', () => {
     const page = pageOf(...others, broken('I1'));
     expect(page.match(/<section class="cause"/g)).toHaveLength(1);
     const cause = textOf(part(page, 'cause-1'));
-    expect(cause).toMatch(/^This rule is broken, and 59 more checks with it a payment was made although .* I1/);
+    expect(cause).toMatch(pattern`^This rule is broken, and 59 more checks with it ${harmOf('I1')}.* I1`);
     expect(cause).toContain('I1: A child posts only');
     expect(cause).toContain('5 pay CAS refused: log holds ABORT 6 pay POSTS');
     expect(cause).toContain('Replay finality replay I1-1');
@@ -131,7 +132,7 @@ describe('the causes on a page', () => {
       broken('B', { timeline: words }),
       broken('I1', { timeline: { ...TIMELINE, witnesses: [6] } }),
     );
-    expect(textOf(part(page, 'cause-1'))).toMatch(/^1 of 2: This rule is broken a payment was made although .* I1/);
+    expect(textOf(part(page, 'cause-1'))).toMatch(pattern`^1 of 2: This rule is broken ${harmOf('I1')}.* I1`);
   });
 
   test('show two drafts side by side, up to the step where they part', () => {
