@@ -6,6 +6,7 @@ import { folder } from './bin/folder.ts';
 import { byLevel, fullTest } from './level.ts';
 import { blocksOf, missingFrom, runBlocks, runPage } from './page-commands.ts';
 import { sampleOf } from './search.ts';
+import { causeOf, fixOf, pattern } from './sentences.ts';
 import { TUTORIALS } from './tutorials.ts';
 
 const CI = 'docs/guides/ci.md';
@@ -135,7 +136,8 @@ describe('a tutorial', () => {
 fullTest('the report on a double charge fits on a screen, with its cause and its fix', () => {
   const text = 'finality test effects examples/effects/shop/shop.effects.json --depth 1 --yes-sandbox\n';
   const { output = '' } = runBlocks([{ info: 'sh', text, follows: false }]).ran[0] ?? {};
-  expect(output).toMatch(/^FAIL +charge took effect twice.*Cause .*under a new idempotency key.*Fix +derive the key/ms);
+  expect(output).toMatch(pattern`(^|\n)FAIL +charge took effect twice.*Cause .*${causeOf('twice/new-key')}`);
+  expect(output).toMatch(pattern`Fix +${fixOf('twice/new-key')}`);
   expect(output.trimEnd().split('\n').length).toBeLessThanOrEqual(45);
   expect(output).not.toContain(' …\n');
 });

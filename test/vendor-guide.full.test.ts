@@ -9,6 +9,7 @@ import { parse } from 'yaml';
 import { packInto } from './packed.ts';
 import { blocksOf, missingFrom, runBlocks } from './page-commands.ts';
 import { Postgres, serverFolder } from './runs/extras/campaigns/postgres.ts';
+import { harmOf } from './sentences.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'finality-guide-'));
@@ -120,8 +121,8 @@ test('the action is red for a new bug, and its summary begins with an explanatio
   const { code, out, summary } = action();
   expect(code, out).toBe(1);
   expect(out).not.toContain('a line of run failed');
-  expect(summary).toMatch(/^(###? .*violated.*\n\n)+#### the hook /);
-  const harm = /the hook release is done, and a late reserve leaves a hold/g;
+  expect(summary).toMatch(/^(###? .*violated.*\n\n)+#### .* \(HOOK-/);
+  const harm = RegExp(harmOf('hooks/overtaken', { hook: 'release' }), 'g');
   expect(summary.match(harm)).toHaveLength(1);
   expect(shell('finality report .finality/runs --format sarif').out.match(harm)).toHaveLength(1);
 });

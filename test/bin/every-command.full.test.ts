@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { COMMANDS } from '../../bin/options/command-list.ts';
 import { ROLES } from '../../runs/roles.ts';
+import { causeOf } from '../sentences.ts';
 import { example, folder } from './folder.ts';
 
 const strict = example('strict');
@@ -17,7 +18,7 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
   ['init python', 0, /sink\.py/],
   ['doctor builtin:reference', 0, /ok/],
   ['test sink builtin:reference+releasesByTimer --case timer-log-commit', 1, /CEF-TIM/],
-  ['test log builtin:overwrites --case first-write-decides', 1, /a write does not meet the stored decision/],
+  ['test log builtin:overwrites --case first-write-decides', 1, causeOf('log/later-write-won')],
   ['test saga builtin:reference --case reply-lost', 0, /held/],
   ['test delegator builtin:reference --case canceled', 0, /held/],
   ['test agent builtin:reference --case card', 0, /held/],

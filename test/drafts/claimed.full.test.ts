@@ -5,6 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { pathInPackage } from '../../runs/inputs/examples.ts';
 import { folder } from '../bin/folder.ts';
 import { KNOWN } from '../known.ts';
+import { causeOf, pattern } from '../sentences.ts';
 
 const { finality, written, remove } = folder();
 afterAll(remove);
@@ -75,15 +76,20 @@ describe('the messages that a draft adds', () => {
       expect(form).toMatch(/The change breaks.*The change\b.*The claims.*A run that violates T1.*Clauses to rewrite/s);
       expect(form).toContain(`A run that violates T1, in ${steps.length} steps`);
       for (const step of steps) expect(form).toContain(step);
-      expect(form).not.toMatch(/¦|because of its restart|took an unclear answer/);
+      expect(form).not.toMatch(
+        pattern`¦|${causeOf('composite/acted-at-restart')}|${causeOf('composite/unclear-answer-acted-on')}`,
+      );
     }
   });
 
   test('are the cause of what they lead to, also in a failure file of 0.9.0, which lacks them', () => {
     const failure = input('withdraw').replace(/ts$/, 'failure.json');
-    expect(run(`replay ${failure} --draft ${input('withdraw')}`).out).toMatch(
-      /^STILL FAILS.*Cause +notify released after the message WITHDRAWN/s,
-    );
+    const cause = causeOf('composite/acted-on-added-message', {
+      child: 'notify',
+      did: 'released',
+      message: 'WITHDRAWN',
+    });
+    expect(run(`replay ${failure} --draft ${input('withdraw')}`).out).toMatch(pattern`^STILL FAILS.*Cause +${cause}`);
   });
 });
 

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
 import { textOf } from '../reports/html/timelines.ts';
+import { harmOf, pattern } from '../sentences.ts';
 import { type Browser, seriousFindings, startBrowser, unreachable } from './browser.ts';
 
 const { path, finality, written, remove } = folder();
@@ -53,11 +54,12 @@ test('two timers split an act: found in the page, saved, replayed, and opened ag
   ]);
   const { page, complaints } = await browser.open(address);
   const title = page.getByRole('heading', { level: 1 });
+  const harm = RegExp(pattern`^${harmOf('T1')} \(T1`, 'i');
   await take(page, /asks pay/, 'coordinator');
   for (const party of ['pay', 'book']) await take(page, /^is asked to prepare/, party);
   await expect(title.textContent()).resolves.toBe('No violation so far');
   for (const party of ['pay', 'book']) await take(page, /^fault writes ABORT/, party);
-  await expect(title.textContent()).resolves.toMatch(/^Half of the transaction happened.*\(T1/);
+  await expect(title.textContent()).resolves.toMatch(harm);
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -71,7 +73,7 @@ test('two timers split an act: found in the page, saved, replayed, and opened ag
   await expect(title.textContent()).resolves.not.toContain('T1');
   await page.setInputFiles('input[type=file]', saved);
   await Promise.all([page.waitForNavigation(), page.getByRole('button', { name: 'Open' }).click()]);
-  await expect(title.textContent()).resolves.toMatch(/^Half of the transaction happened.*\(T1/);
+  await expect(title.textContent()).resolves.toMatch(harm);
   await expect(page.locator('header').textContent()).resolves.toContain('This is the failure');
   expect(await seriousFindings(page)).toEqual([]);
   expect(await unreachable(page)).toEqual([]);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { npm } from '../installed.ts';
 import { packInto } from '../packed.ts';
+import { harmOf, pattern } from '../sentences.ts';
 import { namesOf, Project } from './project.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'finality-adapter-'));
@@ -19,9 +20,9 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-const failuresOf = (pattern: string) =>
+const failuresOf = (name: string) =>
   project
-    .test(`${VITEST} -t '${pattern}'`, 1)
+    .test(`${VITEST} -t '${name}'`, 1)
     .flatMap(({ failureMessages }) => failureMessages.map((each) => each.replace(/\s+/g, ' ')));
 const withSeed = () =>
   project.edit('hooks.spec.mjs', 'const options', 'fc.configureGlobal({ seed: 1, numRuns: 20 }); $&');
@@ -38,19 +39,20 @@ test('the adapter passes', () => {
 });
 
 test.each([
-  ['reserve', 'leaves a wrong balance .*the reply was lost', RETRY, NEW_KEY],
-  ['reserve', 'takes an unclear error for a refusal', RETRY, "() => ({ status: 'declined' })"],
+  ['reserve', 'hooks/wrong-balance', 'the reply was lost', RETRY, NEW_KEY],
+  ['reserve', 'hooks/unclear-as-refusal', '', RETRY, "() => ({ status: 'declined' })"],
   [
     'post',
-    'leaves a wrong balance .*capture: the request was lost',
+    'hooks/wrong-balance',
+    'capture: the request was lost',
     /capture`, \{ method: 'POST' \}\)/,
     "$&.catch(() => ({ status: 'captured' }))",
   ],
-  ['lookup', 'takes a failed look-up for absent', 'payment = await find(key)', '$&.catch(() => {})'],
-])('%s fails with "%s"', (hook, words, from, to) => {
+  ['lookup', 'hooks/failure-as-absent', '', 'payment = await find(key)', '$&.catch(() => {})'],
+])('%s fails with %s', (hook, code, step, from, to) => {
   project.edit('hooks.mjs', from, to);
   project.edit('hooks.spec.mjs', '...options', `$&, cases: ['hooks-${hook}-meets-faults']`);
-  expect(failuresOf('conformance')).toEqual([expect.stringMatching(`the hook ${hook}.* ${words}`)]);
+  expect(failuresOf('conformance')).toEqual([expect.stringMatching(pattern`${harmOf(code, { hook })}.*${step}`)]);
 });
 
 test('fast-check shrinks the new idempotency key to one fault', () => {

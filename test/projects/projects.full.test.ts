@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { installed, npm } from '../installed.ts';
 import { packInto } from '../packed.ts';
 import { Postgres, serverFolder } from '../runs/extras/campaigns/postgres.ts';
+import { harmOf } from '../sentences.ts';
 import { namesOf, Project } from './project.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'finality-projects-'));
@@ -65,14 +66,14 @@ function testWallet(project: Project, runner: string, wallet: Wallet) {
   test('a lost update fails', () => {
     project.edit(wallet.file, wallet.lock, '');
     const failures = project.test(`${runner} -t hooks-reserve-statements:`, 1).flatMap((each) => each.failureMessages);
-    expect(failures).toEqual([expect.stringContaining('the hook reserve leaves a wrong balance')]);
+    expect(failures).toEqual([expect.stringMatching(harmOf('hooks/wrong-balance', { hook: 'reserve' }))]);
   });
 
   test('a release on a timeout fails, as a function and as a module', () => {
     const timer = 'setTimeout(() => this.release(key).catch(() => {}), 300_000).unref();';
     project.edit(wallet.file, /.*state: 'held', account.*/, `$&\n${timer}`);
     const failures = project.test(`${runner} -t hooks-time:`, 1).flatMap((each) => each.failureMessages);
-    expect(failures).toEqual(Array(2).fill(expect.stringContaining('ends before its promise')));
+    expect(failures).toEqual(Array(2).fill(expect.stringMatching(harmOf('hooks/hold-ends-early'))));
   });
 }
 

@@ -1,5 +1,6 @@
 /** What the commands say of drafts that drop an assumption, add a sweeper, or are compared under given faults. */
 import { afterAll, describe, expect, test } from 'vitest';
+import { harmOf, pattern } from '../../sentences.ts';
 import { folder } from '../folder.ts';
 
 const { finality, remove } = folder();
@@ -14,7 +15,7 @@ describe.each([
 ])('%s', (command) => {
   test('fails closure without A7', () => {
     const { code, out } = run(`${command} --allow coordinator-crash --draft reference+A7=off`);
-    expect(out).toMatch(/^FAIL +no decision is ever written: the coordinator stops before any child has prepared/);
+    expect(out).toMatch(pattern`^FAIL +${harmOf('composite/never-decided')}`);
     expect(code).toBe(1);
   });
 
@@ -27,7 +28,7 @@ describe.each([
 
   test('fails it if a child may never reach the log', () => {
     const { code, out } = run(`${command} --allow unreachable --draft reference+A6_scope=global`);
-    expect(out).toMatch(/^FAIL +money stays reserved.*\(T2/);
+    expect(out).toMatch(pattern`^FAIL +${harmOf('T2')}\s+\(T2`);
     expect(code).toBe(1);
   });
 });

@@ -4,6 +4,7 @@ import { mkdirSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { COMMAND } from '../../command.ts';
+import { harmOf, pattern } from '../../sentences.ts';
 import { example, folder } from '../folder.ts';
 
 const strict = example('strict');
@@ -72,7 +73,7 @@ describe('finality sim and replay', () => {
     const checked = finality(['check', '-', '--junit', report], trace.out);
     expect(readFileSync(report, 'utf8')).toContain('<failure');
     expect(checked.code).toBe(1);
-    expect(checked.out).toMatch(/^FAIL .* took effect twice\s+\(DUP\b/m);
+    expect(checked.out).toMatch(pattern`(^|\n)FAIL +${harmOf('DUP')}\s+\(DUP\b`);
   });
 
   it('keeps its exit code where the reader of its output has gone', () => {
@@ -109,7 +110,7 @@ describe('finality sim and replay', () => {
       report,
     ]);
     expect(code).toBe(1);
-    expect(out).toMatch(/^FAIL .* took effect twice\s+\(DUP\b/m);
+    expect(out).toMatch(pattern`(^|\n)FAIL +${harmOf('DUP')}\s+\(DUP\b`);
     expect(err).toContain('cannot write');
   });
 

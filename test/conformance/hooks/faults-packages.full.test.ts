@@ -8,6 +8,7 @@ import { inCorpus } from '../../corpus.ts';
 import { installIn } from '../../installed.ts';
 import { KNOWN } from '../../known.ts';
 import { sampleOf } from '../../search.ts';
+import { fixAfter } from '../../sentences.ts';
 import { isLeftOut } from '../left-out.ts';
 import { expectPinnedVerdict } from './pinned-verdicts.ts';
 
@@ -42,12 +43,13 @@ for (const name of namesOf(plan.bugs).filter((each) => !isLeftOut(BATCH, each)))
 
 test('a reserve that refuses and keeps a part of its seats is told to undo its writes', async () => {
   const { text } = await replay('seats/partial-hold-kept');
-  expect(text).toContain('let reserve undo all of its writes before it answers refused');
+  const facts = { hook: 'reserve', response: 'refused' };
+  expect(text).toMatch(fixAfter('hooks/wrong-balance', { after: 'plain call', response: 'refused' }, facts));
 });
 
 test('a post that debits outside its transaction is told to make one step of its writes', async () => {
   const { text } = await replay('wallet/debit-outside-transaction');
-  expect(text.replace(/\s+/g, ' ')).toContain('let post write the money and the record of `key` in one atomic step');
+  expect(text).toMatch(fixAfter('hooks/wrong-balance', { after: 'kill', at: 'store' }, { interrupted: 'post' }));
 });
 
 test.each(sampleOf(namesOf(plan.right), 3, 2))('%s passes the default run', async (name) => {

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type CreateHooks, failureMessage, type HookFields, runConformance } from '../../../index.ts';
+import { harmOf, pattern } from '../../sentences.ts';
 import { cards, cardsOn, leavesNoMark } from './gift-cards.ts';
 import { blamedIn, inFolder, PROGRAMS, testModule } from './run.ts';
 
@@ -25,7 +26,8 @@ describe.concurrent('a module', () => {
       export const createHooks = cards(() => ({ post() { throw new Error('no such table: hold'); } }));`,
       PLAIN,
     );
-    expect(text).toMatch(/^FAIL {2}the hook post threw "no such table: hold" at\s+\S*hooks\.ts:4:/);
+    const exception = /"no such table: hold"\s+at\s+\S*hooks\.ts:4:\d+/;
+    expect(text).toMatch(pattern`^FAIL {2}${harmOf('hooks/throws', { hook: 'post', exception })}`);
     expect(text).not.toContain('200');
     expect(text.match(/post throws for/g)).toHaveLength(1);
     expect(logs[0]?.log).toContain('starting');
@@ -103,7 +105,7 @@ describe('a post that relies on never getting a released key', () => {
       cards(() => ({ release: () => 'done' })),
       PLAIN,
     );
-    expect(failureMessage(result)).toMatch(/^the hook release leaves its hold, or post accepts a hold that has ended/);
+    expect(failureMessage(result)).toMatch(pattern`^${harmOf('hooks/posted-after-release', { hook: 'release' })}`);
   });
 });
 

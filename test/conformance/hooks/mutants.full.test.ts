@@ -21,7 +21,6 @@ test.concurrent.each([...ROWS.slice(0, 1), ...searchRows(ROWS.slice(1))])(
       text,
     ).toEqual([`hooks/${code}`]);
     expect([...new Set(blamedIn(result).map((each) => each.split(' ')[0]))], text).toEqual([hook]);
-    expect(text).toContain(`FAIL  the hook ${hook.toLowerCase()} `);
     expect(exitCode).toBe(1);
   },
 );

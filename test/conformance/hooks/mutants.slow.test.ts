@@ -6,6 +6,7 @@ import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import { HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
 import { KNOWN } from '../../known.ts';
 import { sample } from '../../level.ts';
+import { fixOf, harmOf, pattern } from '../../sentences.ts';
 import { OnProvider } from './designs.ts';
 import { LEASE_BUGS, MYSQL_BUGS, POOLED_BUGS, POSTGRES_BUGS, WALLET_BUGS } from './ledger-bugs.ts';
 import { type Design, MUTANTS } from './mutants.ts';
@@ -19,16 +20,15 @@ test.concurrent.each(sample(Object.entries(MUTANTS), 6))(
     const { result, text } = await testDesign(design, { cases: [`hooks-${killedBy}`] });
     expect(blamedIn(result), text).toEqual([`${hook} hooks/${code}`]);
     expectPinnedVerdict('mutants', name, { result, text });
-    expect(text).toMatch(
-      new RegExp(`FAIL  the hook ${hook.toLowerCase()} .*calls ${hook.toLowerCase()} for .*Fix `, 's'),
-    );
+    const harm = harmOf(`hooks/${code}`, { hook: hook.toLowerCase() });
+    expect(text).toMatch(pattern`FAIL  ${harm}.*calls ${hook.toLowerCase()} for .*Fix `);
   },
 );
 
 test('a post that fails after a kill, where no books are seen, names reserve too; and no gap is about a reverse that is not there', async () => {
   const [, , , design] = MUTANTS.ownHoldInMemory ?? expect.unreachable();
   const { result, text } = await testDesign(design, { cases: ['hooks-restarts'] });
-  expect(text).toContain('FAIL  the hook post fails for a hold that reserve has promised');
+  expect(text).toMatch(pattern`FAIL  ${harmOf('hooks/hold-not-posted', { hook: 'post' })}`);
   expect(result.unseen.join()).not.toContain('reverse');
 });
 
@@ -36,7 +36,7 @@ test('no fix for an outcome that is still open offers absent or refused', async 
   const [, , , design] = MUTANTS.postLosesItsJob ?? expect.unreachable();
   const { text } = await testDesign(design, { cases: ['hooks-plain'] });
   const [advice] = /Cause .*Seen /s.exec(text) ?? [];
-  expect(advice).toContain('job');
+  expect(advice).toMatch(fixOf('hooks/stays-open'));
   expect(advice).not.toMatch(/absent|refused/);
 });
 

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { folder } from '../../bin/folder.ts';
 import { IS_SEARCH } from '../../search.ts';
+import { harmOf, pattern } from '../../sentences.ts';
 import { OnProvider } from './designs.ts';
 import type { Design } from './mutants.ts';
 import { testDesign } from './run.ts';
@@ -87,13 +88,13 @@ describe('a service, by its routes', () => {
   });
 
   test.each([
-    ['post said done, and the effect is gone', 'restarts', alone('forgets')],
-    ['post took effect twice', 'post-meets-faults', withBank('new-key')],
-  ])('%s', (harm, id, members) => {
+    ['hooks/forgotten', 'restarts', alone('forgets')],
+    ['hooks/twice', 'post-meets-faults', withBank('new-key')],
+  ])('post fails with %s', (code, id, members) => {
     const { run, file } = vendor();
     expect(run('test', 'sink', file(members), '--case', `hooks-${id}`)).toMatchObject({
       code: 1,
-      text: expect.stringContaining(`FAIL  the hook ${harm}`),
+      text: expect.stringMatching(pattern`FAIL  ${harmOf(code, { hook: 'post' })}`),
     });
   });
 
@@ -178,7 +179,7 @@ describe('hooks over stdio with books of their own', () => {
     const only = ['--case', 'hooks-repeats'];
     expect(run('test', 'sink', file(members('twice')), ...only)).toMatchObject({
       code: 1,
-      text: expect.stringContaining('the hook post took effect twice'),
+      text: expect.stringMatching(harmOf('hooks/twice', { hook: 'post' })),
     });
     const bare = `hooks:stdio:FAULT=twice BOOKS=$FINALITY_DATA_DIR sh ${at('programs/files.sh')}`;
     expect(run('test', 'sink', bare, ...only)).toMatchObject({

@@ -1,6 +1,6 @@
 /**
  * Cause and fix fit the fault. `reasons.json` has, for each reason code of sinks, a faulty sink and the case that shows it.
- * The golden file puts what is wrong with each beside what its author is told; it is model-labelled.
+ * The golden file puts what is wrong with each beside its code and facts; it is model-labelled. golden/sentences/advice.txt has the words of each code.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
@@ -8,8 +8,11 @@ import type { CreateTarget } from '../../../conformance/harness/process/targets/
 import { builtinSink, referenceSink, SINK_MUTANTS } from '../../../conformance/sink/builtin.ts';
 import { Trial } from '../../../conformance/sink/trial.ts';
 import { SINK_REASONS } from '../../../properties/results/reasons/sink.ts';
+import type { Evidence } from '../../../reports/check.ts';
 import { evidenceOfCase, evidenceOfRandomSchedule } from '../../../reports/evidence.ts';
+import { diagnose } from '../../../reports/explanation/diagnosis.ts';
 import { type Explanation, explain } from '../../../reports/explanation/index.ts';
+import { causeOf } from '../../sentences.ts';
 import { caughtBy, faultsOf, faultySink } from './model-written-sinks.ts';
 import { searchOf, suiteOf } from './suite.ts';
 
@@ -67,15 +70,15 @@ async function sinkWith(fault: string): Promise<readonly [wrong: string, create:
   return OWN[fault] ?? expect.fail(`there is no fault ${fault}`);
 }
 
-async function explained(create: CreateTarget, id: string): Promise<Explanation> {
+async function evidenceOf(create: CreateTarget, id: string): Promise<Evidence> {
   const tested = { role: 'sink', target: 'a sink' };
   if (id === 'search') {
     const [found] = (await searchOf(create, { runs: 150, mostFailures: 1 })).found;
-    return explain(evidenceOfRandomSchedule(found ?? expect.fail('no schedule fails'), tested));
+    return evidenceOfRandomSchedule(found ?? expect.fail('no schedule fails'), tested);
   }
   const [result] = (await suiteOf(create, [id])).cases;
   if (result?.verdict.verdict !== 'failed') expect.fail(`${id} does not fail`);
-  return explain(evidenceOfCase(result, tested, null, result.title));
+  return evidenceOfCase(result, tested, null, result.title);
 }
 
 test('every reason code is given for a fault that it fits', async () => {
@@ -83,34 +86,35 @@ test('every reason code is given for a fault that it fits', async () => {
   const blocks: string[] = [];
   for (const [wanted, [fault, id]] of Object.entries(SHOWN_BY)) {
     const [wrong, create] = await sinkWith(fault);
-    const { code, cause, fix } = await explained(create, id);
+    const { code, facts } = diagnose(await evidenceOf(create, id)).advice?.reason ?? {};
     expect.soft(code, fault).toBe(wanted);
-    blocks.push(`${fault}: ${wrong}\n  Cause   ${cause}\n  Fix     ${fix}\n`);
+    blocks.push(`${fault}: ${wrong}\n  ${code} ${JSON.stringify({ ...facts, stack: undefined })}\n`);
   }
   await expect(blocks.join('\n')).toMatchFileSnapshot('../../golden/sink-advice.txt');
 }, 120_000);
 
 async function adviceOn(fault: string): Promise<Explanation> {
   const [batch = '', name = ''] = fault.split('/');
-  return explained(await faultySink(batch, name), caughtBy()[batch]?.[name] ?? '');
+  return explain(await evidenceOf(await faultySink(batch, name), caughtBy()[batch]?.[name] ?? ''));
 }
 
+const HAD_READ_COMMIT = { cause: expect.stringMatching(causeOf('sink/hold-after-decision', { value: 'COMMIT' })) };
+
 test.each([
+  ['bookings/posting-falls-back-to-hold', 'sink/hold-after-decision', HAD_READ_COMMIT],
+  ['till/posting-falls-into-hold', 'sink/hold-after-decision', HAD_READ_COMMIT],
+  ['till/stale-lock-after-crash', 'sink/stuck-after-cut-off-prepare', {}],
+  ['till/child-burnt-with-handle', 'sink/child-used-up', {}],
   [
-    'bookings/posting-falls-back-to-hold',
-    /had read COMMIT, asked the log again, and fell back to HOLD/,
-    /POSTING never goes back to HOLD/,
+    'bookings/generation-unchecked',
+    'sink/bad-handle-accepted',
+    {
+      cause: expect.stringContaining('of a generation that is not current'),
+      fix: expect.stringContaining('whose generation is not the current one'),
+    },
   ],
-  [
-    'till/posting-falls-into-hold',
-    /had read COMMIT, asked the log again, and fell back to HOLD/,
-    /POSTING never goes back to HOLD/,
-  ],
-  ['till/stale-lock-after-crash', /a crash cut off leaves a lock or mark behind/, /clear its lock or mark/],
-  ['till/child-burnt-with-handle', /uses up the child, not only the handle/, /"used up" by handleId/],
-  ['bookings/generation-unchecked', /of a generation that is not current/, /whose generation is not the current one/],
-])('%s is told what is wrong with it', async (fault, cause, fix) => {
-  expect(await adviceOn(fault)).toMatchObject({ cause: expect.stringMatching(cause), fix: expect.stringMatching(fix) });
+])('%s is told what is wrong with it', async (fault, code, facts) => {
+  expect(await adviceOn(fault)).toMatchObject({ code, ...facts });
 });
 
 test.each([
@@ -126,7 +130,8 @@ test.each([
 });
 
 test('the steps show the second crash', async () => {
-  const { keySteps } = await explained((await sinkWith('reference+usesUpItsJournal'))[1], 'crash-keeps-the-promise');
+  const [, create] = await sinkWith('reference+usesUpItsJournal');
+  const { keySteps } = explain(await evidenceOf(create, 'crash-keeps-the-promise'));
   expect(keySteps.filter(({ kind }) => kind === 'crash')).toHaveLength(2);
 });
 

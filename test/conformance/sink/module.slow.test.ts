@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import { type CreateSink, failureMessage, runConformance } from '../../../index.ts';
 import { COMMAND } from '../../command.ts';
+import { harmOf, pattern } from '../../sentences.ts';
 import { inFolder } from '../hooks/run.ts';
 
 const BUILTIN = JSON.stringify(join(dirname(COMMAND[0]), '../conformance/builtin.js'));
@@ -59,7 +60,8 @@ test.each(['clock.advance', 'sink.prepare'])(
       };
     };
     const { text } = await runConformance('sink', createLedger, { cases: ['timer-log-empty'] });
-    expect(text).toContain(`FAIL  ${broken} threw "no such table" at test/conformance/sink/module.slow.test.ts:`);
+    const exception = /"no such table" at test\/conformance\/sink\/module\.slow\.test\.ts:\S+/;
+    expect(text).toMatch(pattern`FAIL  ${harmOf('sink/throws', { method: broken, exception })}`);
     expect(text).toContain("describeConformance('sink', createLedger, { describe, it, cases: ['timer-log-empty'] });");
   },
 );

@@ -1,7 +1,7 @@
 /** What a file says about the answers of a real server, and what the run asks if it says nothing. */
 import { describe, expect, it } from 'vitest';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
-import { failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
+import { failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester, withCodes } from './tested.ts';
 
 const { tested } = tester();
 
@@ -107,7 +107,7 @@ it('a retry without a fault casts doubt on the mock, and shows its answer', asyn
   const run = 'for try in 1 2; do curl -s -d order={order} $BANK_URL/charges | grep -q "<Sent>" && break; done; true';
   const { result, text } = await tested(script('', { run }));
   expect(reasonIn(result, 'SAGA-DOUBLE.charge')).toBe('twice/mock-answer');
-  expect(flat(text)).toMatch(/again after the mock had answered 200 \{.*"status":"done"/);
+  expect(withCodes({ result, text })).toMatch(/reply: answered 200; text: \{.*"status":"done"/);
 });
 
 it('a variable has one value for the server and for its list', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { folder } from '../../bin/folder.ts';
 import { fullTest } from '../../level.ts';
+import { causeOf } from '../../sentences.ts';
 import { CAN_CONTAIN, fileOf, only, PROGRAMS } from './tested.ts';
 
 const { path, finality, written, remove } = folder();
@@ -27,7 +28,8 @@ describe('a failure', () => {
     expect(out).toContain(`FAIL  pay is left held although the program reported failure  (SAGA-LEAK.pay)
 > 1  program POST /payments, key order-1/authorize: pay pay_1 is held; the reply was cut after its headers
 > 2  program exited with 1, which means "failed"
-  Cause   POST /payments took effect and got no clear answer, yet the program reported failure`);
+  Cause   `);
+    expect(out).toMatch(causeOf('left/unclear', { call: 'POST /payments', said: 'the program reported failure' }));
     expect(out).toContain('  Faults  reply-cut at pay.prepare#1\n');
     expect(out).toContain('  Also    reply-cut at pay.commit#1: pay is left standing');
     for (const report of ['junit.xml', 'report.html'])

@@ -7,8 +7,9 @@ import type { ConformanceResult } from '../../../properties/results/result.ts';
 import type { EffectsOptions } from '../../../runs/extras/effects.ts';
 import { Postgres, serverFolder } from '../../runs/extras/campaigns/postgres.ts';
 import { sizeOf } from '../../search.ts';
+import { causeOf } from '../../sentences.ts';
 import { EXAMPLES, installExamples } from './examples.ts';
-import { failedIn, fileOf, only, tester } from './tested.ts';
+import { failedIn, fileOf, only, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
 beforeAll(installExamples);
@@ -34,7 +35,9 @@ it('server-memory loses one of two writes that it has acknowledged', async () =>
 describe('a checkout on stripe', () => {
   it('with keys left to the client pays twice after a kill', async () => {
     const { result } = await example('checkout', { STYLE: 'plain' }, only('kill-after', 'reply-lost'));
-    expect(findingOf(result, 'SAGA-DOUBLE.pay')?.cause).toMatch(/after the restart .* new idempotency key/);
+    expect(findingOf(result, 'SAGA-DOUBLE.pay')?.cause).toMatch(
+      causeOf('twice/new-key', { when: /after the restart .*/ }),
+    );
   });
 
   it('with its own keys leaves money taken, and with two faults is paid without a seat', async () => {
@@ -45,10 +48,10 @@ describe('a checkout on stripe', () => {
       { depth: 2 },
     );
     expect(failedIn(result)).toEqual(['SAGA-SUCCESS.seat', 'SAGA-LEAK.pay', 'SAGA-LEAK.seat']);
-    expect(findingOf(result, 'SAGA-SUCCESS.seat')).toMatchObject({
-      cause: expect.stringContaining('got the stored success'),
-      faults: expect.stringMatching(/^\S+ at pay.commit#1, then kill-after at seat.undo#1$/),
-    });
+    expect(reasonIn(result, 'SAGA-SUCCESS.seat')).toBe('missing/stored-success');
+    expect(findingOf(result, 'SAGA-SUCCESS.seat')?.faults).toMatch(
+      /^\S+ at pay.commit#1, then kill-after at seat.undo#1$/,
+    );
   });
 
   it('holds when it is careful', async () => {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { inCorpus } from '../../corpus.ts';
 import { KNOWN } from '../../known.ts';
+import { fixOf } from '../../sentences.ts';
 import { CHARGE, failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
 const { tested, written } = tester();
@@ -104,10 +105,10 @@ describe('public bug reports, as model-written programs', () => {
 
   it.each([
     ['D01.good', 'by "unique" or "balance" of the effect'],
-    ['D02.async', 'give the provider "webhook"'],
-    ['D07.good', 'the field "sign", with "env:WEBHOOK_SECRET" as its "secret"'],
-  ])('the first file of %s is told: %s', async (program, remedy) => {
-    expect(flat((await report(program, false)).text)).toContain(remedy);
+    ['D02.async', fixOf('served/accepted')],
+    ['D07.good', fixOf('works/signature', { secret: 'WEBHOOK_SECRET' })],
+  ])('the first file of %s is told what it lacks', async (program, remedy) => {
+    expect(flat((await report(program, false)).text)).toMatch(remedy);
   });
 });
 

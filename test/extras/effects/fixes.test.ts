@@ -40,5 +40,7 @@ test('every fix of a program belongs to a reason that a test with twins expects'
   const fixed = Object.entries(REASONS).flatMap(([code, { fix }]) =>
     fix === '' || code in EFFECTS_FILE_REASONS ? [] : code,
   );
-  expect(fixed.filter((code) => !tests.includes(`'${code}'`))).toEqual([]);
+  /** A test names a code in a string, or before its facts in a regular expression. */
+  const isNamed = (code: string) => tests.includes(`'${code}'`) || tests.includes(`${code.replace('/', '\\/')} `);
+  expect(fixed.filter((code) => !isNamed(code))).toEqual([]);
 });

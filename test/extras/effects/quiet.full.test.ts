@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { causeOf } from '../../sentences.ts';
 import { CHARGE, failedIn, fileOf, flat, only, reasonIn, script, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
@@ -20,7 +21,7 @@ describe('a second charge after the answer', () => {
     const limits = { settleMs: 1_000 };
     const { result, text } = await shop('laterNewKey', ['error-after'], { limits });
     expect(failedIn(result)).toEqual(['SAGA-DOUBLE.charge']);
-    expect(text).toContain('in the background, POST /charges was sent again, under a new idempotency key');
+    expect(text).toMatch(causeOf('twice/new-key', { when: 'later, in the background, POST /charges was sent again' }));
     expect((await shop('laterSameKey', ['error-after'], { limits })).exitCode).toBe(0);
   });
 

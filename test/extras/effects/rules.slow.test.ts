@@ -8,7 +8,7 @@ import { RULES } from '../../../extras/effects/check/rules/index.ts';
 import { byLevel, IS_FULL, sample } from '../../level.ts';
 import { sizeOf } from '../../search.ts';
 import { HERE, reported } from './promises/files.ts';
-import { failedIn, fileOf, only, reasonIn, tester } from './tested.ts';
+import { failedIn, fileOf, only, tester, withCodes } from './tested.ts';
 
 const { tested } = tester();
 
@@ -36,26 +36,20 @@ const MUTANTS: readonly (readonly [file: string, mutant: string, fault: FaultNam
       'newKey',
       'kill-at-exit',
       ['SAGA-DOUBLE.pay', 'SAGA-DOUBLE.seat'],
-      /after the restart .* new idempotency key/,
+      /twice\/new-key when: after the restart/,
     ],
-    ['checkout', 'undoesBlindly', 'refused', ['SAGA-PHANTOM.seat'], /although its request was answered 402/],
-    ['checkout', 'unknownIsSuccess', 'down', ['SAGA-SUCCESS.pay'], /had no effect and got no clear answer/],
-    [
-      'checkout',
-      'unknownIsFailure',
-      'reply-cut',
-      ['SAGA-LEAK.pay', 'SAGA-LEAK.seat'],
-      /took effect and got no clear answer/,
-    ],
-    ['counted', 'releasesTwo', 'refused', ['EFFECT-AMOUNT.seat'], /larger amount/],
+    ['checkout', 'undoesBlindly', 'refused', ['SAGA-PHANTOM.seat'], /phantom\/never-done fate: was answered 402/],
+    ['checkout', 'unknownIsSuccess', 'down', ['SAGA-SUCCESS.pay'], /missing\/unclear /],
+    ['checkout', 'unknownIsFailure', 'reply-cut', ['SAGA-LEAK.pay', 'SAGA-LEAK.seat'], /left\/unclear /],
+    ['counted', 'releasesTwo', 'refused', ['EFFECT-AMOUNT.seat'], /amount\/too-much /],
     ['batch', 'chargesWithoutSeat', 'refused', ['EFFECT-ALL-OR-NONE'], /pay took effect/],
-    ['checkout', 'staleLock', 'kill-before', ['EFFECT-ENDS'], /3 more times without a fault/],
+    ['checkout', 'staleLock', 'kill-before', ['EFFECT-ENDS'], /ends\/(silent-)?restarts restarts: 3/],
     ['checkout', 'refusesAll', 'refused', ['EFFECT-WORKS'], /exited with 1/],
     ['payments', 'checkThenAct', 'overlap', ['SAGA-DOUBLE.pay'], /#1 and \w+#2 were at work at the same time/],
-    ['payments', 'noProviderKey', 'kill-after', ['SAGA-DOUBLE.charge'], /without an idempotency key/],
+    ['payments', 'noProviderKey', 'kill-after', ['SAGA-DOUBLE.charge'], /twice\/no-key /],
     ['payments', 'voidSaysOk', 'race', ['EFFECT-EXCLUSIVE.pay'], /commit and abort were at work|while commit waited/],
-    ['payments', 'ignoresPayload', 'other-payload', ['EFFECT-PAYLOAD.pay'], /another payload, and was not refused/],
-    ['payments', 'freshId', 'repeat-late', ['EFFECT-REPLAY.pay'], /new id/],
+    ['payments', 'ignoresPayload', 'other-payload', ['EFFECT-PAYLOAD.pay'], /served\/payload /],
+    ['payments', 'freshId', 'repeat-late', ['EFFECT-REPLAY.pay'], /served\/new-id /],
     ['tickets', 'cancelsPaid', 'followed', ['EFFECT-BOOKS.charge'], /charge took effect.*; then cancel answered 200/],
     [
       'tickets',
@@ -64,20 +58,18 @@ const MUTANTS: readonly (readonly [file: string, mutant: string, fault: FaultNam
       ['EFFECT-OVERSOLD.pay'],
       /while pay#1 waited at POST .*pay#2 \(for another order\)/,
     ],
-    ['tickets', 'keepsSeat', 'followed', ['EFFECT-INVARIANT.seat-comes-back'], /after refund it gives {"free":0}/],
-    ['tickets', 'booksEuros', 'followed', ['EFFECT-BOOKS.charge'], /another amount/],
+    [
+      'tickets',
+      'keepsSeat',
+      'followed',
+      ['EFFECT-INVARIANT.seat-comes-back'],
+      /invariant\/changed action: refund;.* now: {"free":0}/,
+    ],
+    ['tickets', 'booksEuros', 'followed', ['EFFECT-BOOKS.charge'], /books\/amount /],
     ['notes', 'falseHint', 'repeat', ['EFFECT-HINT.note'], /carried out anew/],
     ['notes', 'lostUpdate', 'overlap-other', ['EFFECT-ACK.note'], /for another order\) were at work at the same time/],
-    ['warehouse', '5', 'time-passes', ['EFFECT-PROMISE.stock'], /although no abort was sent/],
+    ['warehouse', '5', 'time-passes', ['EFFECT-PROMISE.stock'], /promise\/expired /],
   ];
-
-/** The reasons whose fixes only these twins show. */
-const REASONS: Readonly<Record<string, string>> = {
-  undoesBlindly: 'phantom/never-done',
-  freshId: 'served/new-id',
-  releasesTwo: 'amount/too-much',
-  booksEuros: 'books/amount',
-};
 
 const rulesIn = (labels: readonly string[]): string[] => [...new Set(labels.map((label) => label.replace(/\..*/, '')))];
 
@@ -92,8 +84,7 @@ describe('a faulty program', () => {
       const { result, exitCode } = await tested({ ...FILES[file], env: { MUTANT }, ...only(fault) });
       expect([failedIn(result), exitCode]).toEqual([fails, 1]);
       const { finding } = result.cases.find(({ id }) => id === fails[0]) ?? {};
-      expect(finding?.cause).toMatch(cause);
-      if (MUTANT in REASONS) expect(reasonIn(result, fails[0] ?? '')).toBe(REASONS[MUTANT]);
+      expect(withCodes({ result, text: finding?.cause ?? '' })).toMatch(cause);
       expect(finding?.reproduced).toEqual([2, 2]);
     },
   );

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { testEffects } from '../../../runs/extras/effects.ts';
+import { causeOf, fixOf, pattern } from '../../sentences.ts';
 import { CAN_CONTAIN, CHARGE, failedIn, fileOf, only, script, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
@@ -87,7 +88,7 @@ describe('a program', () => {
       'floods a service',
       script(`while :; do ${CHARGE}; done`, { limits: { calls: 5 } }),
       1,
-      'more than 5 calls, and was ended Fix if it needs so many, raise limits.calls',
+      pattern`${causeOf('works/many-calls', { calls: '5' })} Fix ${fixOf('works/many-calls')}`,
     ],
     [
       'sends JSON without end',
@@ -99,7 +100,7 @@ describe('a program', () => {
     ['makes no call', script('exit 0'), 3, 'made no call'],
   ])('that %s is ended', async (_, file, code, why) => {
     const { exitCode, text } = await tested(file);
-    expect([exitCode, text.replace(/\s+/g, ' ')]).toEqual([code, expect.stringContaining(why)]);
+    expect([exitCode, text.replace(/\s+/g, ' ')]).toEqual([code, expect.stringMatching(pattern`${why}`)]);
   });
 
   it('may send 20 KB of headers', async () => {

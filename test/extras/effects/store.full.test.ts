@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { sizeOf } from '../../search.ts';
 import { bothWays } from './reuse.ts';
-import { failedIn, fileOf, flat, only, tester } from './tested.ts';
+import { failedIn, fileOf, only, reasonIn, tester } from './tested.ts';
 
 const files = tester();
 const STORE = { ...fileOf('store'), limits: { settleMs: 20, slowMs: 50 } };
@@ -52,7 +52,7 @@ describe('a worker that sends the receipt after the answer', () => {
   it('is killed too', async () => {
     const { result, text } = await files.tested({ ...withWorker('marksFirst', 3_000), ...only('kill-before') });
     expect(failedIn(result), text).toEqual(['SAGA-SUCCESS.mail']);
-    expect(flat(text)).toContain('If the job comes back only after the horizon');
+    expect(reasonIn(result, 'SAGA-SUCCESS.mail'), text).toBe('job/not-redelivered');
   });
 
   it('that ends by itself is no pass', async () => {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { folder } from '../../bin/folder.ts';
+import { causeOf, pattern } from '../../sentences.ts';
 import { keysOfValue } from '../json-keys.ts';
 import { unpack } from '../stored.ts';
 
@@ -25,7 +26,7 @@ test.each([
   [
     'test sink --power-loss --schedule failures/hooks-75c8f967c4.json',
     ['hooks:stdio:python3 documents/books.py lazy'],
-    'books.txt were not synced',
+    causeOf('power/file-not-synced', { file: 'books.txt' }),
   ],
   [
     'test effects documents/payout.effects.yaml --power-loss --yes-sandbox --schedule failures/SAGA-DOUBLE-0d9ff1f055.json',
@@ -39,7 +40,7 @@ test.each([
   ],
 ])('%s still fails', (line, target, seen) => {
   const { code, out, err } = run(line, ...target);
-  expect([code, out.replace(/\s+/g, ' ')], err).toEqual([1, expect.stringContaining(seen)]);
+  expect([code, out.replace(/\s+/g, ' ')], err).toEqual([1, expect.stringMatching(pattern`${seen}`)]);
 });
 
 test('the gate reads the records, and asks for runs of this release', () => {

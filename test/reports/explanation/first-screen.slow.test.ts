@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import type { RoleName } from '../../../runs/library/target.ts';
+import { causeOf, fixOf, harmOf, pattern } from '../../sentences.ts';
 
 const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: RegExp])[] = [
   [
@@ -11,29 +12,29 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
     /is told ABORT .* > \d+ \S+ no longer has its reservation/,
   ],
   ['sink', 'trimsTexts', 'digest-vectors', /REJECTED \(EF-023\) > \d+ .* gets REJECTED EF-023/],
-  ['sink', 'keepsTwoHundredPromises', 'hundreds-of-composites', /^FAIL a promise to pay was lost/],
+  ['sink', 'keepsTwoHundredPromises', 'hundreds-of-composites', pattern`^FAIL ${harmOf('sink/record-dropped')}`],
   [
     'saga',
     'takesErrorsForRefusals',
     'error-after-the-effect',
-    /the effect of payment stands .* payment answers with 500/,
+    pattern`${harmOf('saga/effect-stands', { steps: 'payment' })} .* payment answers with 500`,
   ],
   ['saga', 'undoesTooLate', 'inverse-too-late', /> \d+ the inverse of payment is called 500 ms after/],
-  ['saga', 'trustsForgottenKeys', 'key-forgotten', /Fix keep the time of the first POST under each key on disk/],
+  ['saga', 'trustsForgottenKeys', 'key-forgotten', fixOf('saga/repeat-after-forgetting')],
   [
     'sink',
     'forgetsItsReleases',
     'shutdown-keeps-what-is-over',
     /child-2-1 in composite-2 RELEASES[^>]*> \d+ its answer to sink\.status/,
   ],
-  ['log', 'read-then-write', 'many-writers', /Cause likely: a write reads the register and then writes it/],
-  ['log', 'echoes', 'first-write-decides', /Cause likely: a late writer is told its own value/],
-  ['log', 'stale-reads', 'first-write-decides', /Cause likely: reads do not go where writes are decided/],
+  ['log', 'read-then-write', 'many-writers', pattern`Cause likely: ${causeOf('log/overlapping-writes-won')}`],
+  ['log', 'echoes', 'first-write-decides', pattern`Cause likely: ${causeOf('log/told-own-value')}`],
+  ['log', 'stale-reads', 'first-write-decides', pattern`Cause likely: ${causeOf('log/read-missed-decision')}`],
   [
     'log',
     'amnesia',
     'crash-keeps-decisions',
-    /log CRASHES (?!\d+ log CRASHES).* Fix answer a write only once the decision is/,
+    pattern`log CRASHES (?!\d+ log CRASHES).* Fix ${fixOf('CONTRACT-DURABLE')}`,
   ],
   [
     'coordinator',
@@ -45,7 +46,7 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
     'coordinator',
     'losesCode',
     'composite-handle',
-    /Cause the composite was aborted for EF-041, and its receipt has FAILED/,
+    pattern`Cause ${causeOf('coordinator/abort-code', { wanted: 'EF-041', code: 'FAILED' })}`,
   ],
   ['coordinator', 'neverTellsAbort', 'votes-and-deadline', /> \d+ .* is overdue: .* child-2: promised/],
 ];

@@ -8,6 +8,7 @@ import { VARIANTS as RIGHT_HOOKS } from '../../conformance/hooks/mutants.ts';
 import { VARIANTS as RIGHT_SINKS } from '../../conformance/sink/suite.ts';
 import { fullRows, fullTest } from '../../level.ts';
 import { sizeOf } from '../../search.ts';
+import { harmOf, pattern } from '../../sentences.ts';
 
 const ofSink = (target: string) => fc.property(sinkSchedules(), (schedule) => runSchedule('sink', target, schedule));
 const ofHooks = (createHooks: CreateHooks) =>
@@ -46,7 +47,7 @@ test('a bug of hooks shrinks to one fault, and its seed and path repeat it', asy
   expect(counterexample).toEqual([
     { scenario: { decisions: ['COMMIT'] }, steps: [{ at: 'key-1 reserve#1', fault: 'call-late' }] },
   ]);
-  expect(String(errorInstance)).toContain('a late reserve leaves a hold (HOOK-RELEASE)');
+  expect(String(errorInstance)).toMatch(pattern`${harmOf('hooks/overtaken')} \(HOOK-RELEASE\)`);
   expect(await checkWithoutThrowing(property, { seed, path: String(counterexamplePath) })).toMatchObject({
     counterexample,
     numRuns: 1,

@@ -15,6 +15,7 @@ import { folder } from '../../bin/folder.ts';
 import { ledger, wallet } from '../../conformance/hooks/file-wallet.ts';
 import { cards, cardsOn, leavesNoMark, refusesARepeat } from '../../conformance/hooks/gift-cards.ts';
 import { fullTest } from '../../level.ts';
+import { harmOf, pattern } from '../../sentences.ts';
 
 const STORED = { store: true, sources: ['cards.txt'] };
 const FEW = { cases: ['hooks-plain', 'hooks-overtaking', 'hooks-overtaking-restart'] };
@@ -89,7 +90,7 @@ const refusesEveryPost = () => ({ post: () => 'refused' });
 
 test('if hooks-plain fails, the other tests are skipped, and the record has their cases as not judged', async () => {
   const { failed, skipped } = await shown(cards(refusesEveryPost), STORED);
-  expect(failed).toEqual([expect.stringContaining('the hook post refuses what it must accept')]);
+  expect(failed).toEqual([expect.stringMatching(harmOf('hooks/refused-without-reason', { hook: 'post' }))]);
   expect(new Set(skipped)).toEqual(new Set(['not judged: repair hooks-plain first']));
   expect(report('text')).toContain(`1 failed, ${HOOKS_CASES.length} not judged`);
 });
@@ -116,7 +117,7 @@ test('the one test of a group is skipped if no case applies, passes if one does,
   });
   expect(await ofGroup(cards(reverses))).toMatchObject({ failed: [], skipped: [] });
   expect((await ofGroup(cards(() => ({ reverse: () => 'refused' })))).failed).toEqual([
-    expect.stringMatching(/^hooks-reverse: the hook reverse refuses/),
+    expect.stringMatching(pattern`^hooks-reverse: ${harmOf('hooks/refused-without-reason', { hook: 'reverse' })}`),
   ]);
 });
 
@@ -144,7 +145,7 @@ test('the code of a failed search names no file, and fails when it is pasted', a
   );
   const run = (hooks: CreateHooks) =>
     pasted((_: string, target: CreateHooks, options: object) => shown(target, options), hooks);
-  expect((await run(cards(leavesNoMark))).failed).toEqual([expect.stringContaining('a late reserve leaves a hold')]);
+  expect((await run(cards(leavesNoMark))).failed).toEqual([expect.stringMatching(harmOf('hooks/overtaken'))]);
   expect((await run(cards())).failed).toEqual([]);
 });
 

@@ -1,10 +1,13 @@
 /** `test effects --power-loss` on programs that keep their state in SQLite under `{dir}`. */
 import { describe, expect, test } from 'vitest';
+import { POWER_LOSS_ADVICE } from '../../../../reports/explanation/rules/power.ts';
+import { causeOf, fixOf, pattern } from '../../../sentences.ts';
 import { program, user } from './user.ts';
 
 const SOME = ['--only', 'kill-after,restart,power-cut-before-sync,power-cut-amid-sync,power-cut-after-sync'];
 const WAS_CUT_AT_SYNCS = /of a power cut \(\d+ w(as|ere) made, [1-9]\d* at a sync/;
 const said = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
+const lostInKeys = causeOf('power/sqlite-wal', { when: 'bank was called', unsynced: /\d+ bytes of keys.db-wal were/ });
 
 const payer = (synchronous: string, folder = '{dir}') => ({
   run: `python3 ${program('payer.py')} ${folder} {order} ${synchronous}`,
@@ -26,9 +29,9 @@ test('a script that loses its key charges twice, and the failure replays', () =>
   const { run, tested } = tester(payer('NORMAL'));
   expect(tested('--only', 'kill-after', '--verbose')).toEqual(said(0, /fsync without --power-loss/));
   const found = tested('--power-loss', '--only', 'kill-after');
-  expect(found).toEqual(said(1, /bank was called while \d+ bytes of keys.db-wal were not synced.*synchronous = FULL/));
+  expect(found).toEqual(said(1, pattern`${lostInKeys}.*${fixOf('power/sqlite-wal')}`));
   const [, id = ''] = /failures\/(\S+)\.json/.exec(found.text) ?? [];
-  expect(run('replay', id)).toEqual(said(1, /keys.db-wal were not synced/));
+  expect(run('replay', id)).toEqual(said(1, lostInKeys));
 });
 
 test.each([
@@ -39,9 +42,8 @@ test.each([
 });
 
 test('a server that answers before its commit is synced loses the credit', () => {
-  expect(tester(wallet('NORMAL', 'one-commit')).tested('--power-loss', '--only', 'restart')).toEqual(
-    said(1, /wallet.db-wal were not synced; a plain kill at the same place passes/),
-  );
+  const found = tester(wallet('NORMAL', 'one-commit')).tested('--power-loss', '--only', 'restart');
+  expect(found).toEqual(said(1, causeOf('power/sqlite-wal', { unsynced: /\d+ bytes of wallet.db-wal were/ })));
 });
 
 describe.each(['a script', 'an action'])('%s that ends by itself gets a cut after it has reported success', (form) => {
@@ -54,7 +56,7 @@ describe.each(['a script', 'an action'])('%s that ends by itself gets a cut afte
   }
 
   test.each([
-    ['OFF', said(1, /credit is missing.*wallet.db were not synced; a plain kill at the same place passes/)],
+    ['OFF', said(1, pattern`credit is missing.*${causeOf('power/sqlite-journal', { unsynced: /.*wallet.db were/ })}`)],
     ['EXTRA', said(0, /of a power cut \([1-9]\d* w(as|ere) made/)],
   ])('with synchronous = %s', (synchronous, expected) => {
     expect(tester(crediting(synchronous)).tested('--power-loss', '--only', 'restart')).toEqual(expected);
@@ -73,7 +75,8 @@ test('a cut between two commits doubles a credit, and no sync is blamed', () => 
   expect(tested('--only', 'restart').code).toBe(0);
   const found = tested('--power-loss', ...SOME, '--depth', '1');
   expect(found).toEqual(said(1, /took effect twice.*loses power .* the sync of wallet.db-wal/));
-  expect(found.text).not.toContain('not synced');
+  for (const code of POWER_LOSS_ADVICE.flatMap(({ codes = [] }) => codes))
+    expect(found.text).not.toMatch(causeOf(code));
 });
 
 test('a program that keeps its state elsewhere is told that nothing was tested', () => {

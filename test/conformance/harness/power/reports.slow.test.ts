@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fullTest } from '../../../level.ts';
 import { sizeOf } from '../../../search.ts';
+import { causeOf, fixOf, pattern } from '../../../sentences.ts';
 import { inRepository, ledger, program, RESTARTS, user } from './user.ts';
 
 const RIGHT = 'rename-file-folder';
@@ -16,9 +17,8 @@ test('a missing sync passes with --no-power-loss, which is a gap, and is blamed 
   expect(run(...words, '--no-power-loss', '--verbose')).toEqual(
     said(0, /Not tested .*a missing fsync .* with --power-loss/),
   );
-  expect(run(...words, '--power-loss')).toEqual(
-    said(1, /answered done while \d+ bytes of books were not synced; a plain kill at the same place passes Fix flush/),
-  );
+  const cause = causeOf('power/file-not-synced', { when: /answered done/, bytes: /\d+/, file: 'books' });
+  expect(run(...words, '--power-loss')).toEqual(said(1, pattern`${cause} Fix ${fixOf('power/file-not-synced')}`));
 });
 
 fullTest('the report of a whole sink names the promise and the file', () => {
@@ -26,7 +26,7 @@ fullTest('the report of a whole sink names the promise and the file', () => {
   const source = readFileSync(inRepository('starters/sink.py'), 'utf8');
   written('sink.py', source.replaceAll(/os\.fsync\(.*\)/g, 'pass'));
   expect(run('test', 'sink', 'stdio:python3 sink.py', '--power-loss', '--case', 'crash-keeps-the-promise')).toEqual(
-    said(1, /PREPARED was answered while \d+ bytes of journal.json were not synced/),
+    said(1, causeOf('power/file-not-synced', { when: 'PREPARED was answered', bytes: /\d+/, file: 'journal.json' })),
   );
 });
 
@@ -34,7 +34,7 @@ fullTest('a torn write is found at a sync, and its schedule replays, but shows n
   const { run } = user();
   const words = ['test', 'sink', ledger('append-fsync')];
   const found = run(...words, '--power-loss', '--search-only', '--runs', '24');
-  expect(found).toEqual(said(1, /the power cut lost \d+ of the \d+ bytes that were being written to books/));
+  expect(found).toEqual(said(1, causeOf('power/torn-write', { lost: /\d+/, bytes: /\d+/, file: 'books' })));
   expect(found.text).not.toContain('not again');
   const [, file = ''] = /--schedule (\S+)/.exec(found.text) ?? [];
   const harm = (text: string) => /FAIL .*?\)/.exec(text)?.[0];

@@ -5,14 +5,16 @@ import { LOG_CASES } from '../../../../extras/production/conformance/log/cases/i
 import { broken } from '../../../extras/production/conformance/log/judged.ts';
 import { Servers } from '../../../extras/production/conformance/log/servers.ts';
 import { searchRows } from '../../../search.ts';
+import { causeOf, fixOf, pattern } from '../../../sentences.ts';
 import { SEARCH_OF_HOOKS } from './right-programs.ts';
 import { mariadb, postgres, type Store, withPowerLoss } from './stores.ts';
 import { program, user } from './user.ts';
 
-const NO_FSYNC = /bytes of books were not synced.* Fix flush and fsync books/;
-const NO_FOLDER = /the (rename|creation) of books was not synced.* open its folder and fsync/;
-const IN_WAL = /books-wal .*not synced.* synchronous = FULL/;
-const IN_JOURNAL = /books-journal .*not synced.* synchronous = EXTRA/;
+const adviceOf = (code: string, facts: Record<string, RegExp>) => pattern`${causeOf(code, facts)} Fix ${fixOf(code)}`;
+const NO_FSYNC = adviceOf('power/file-not-synced', { file: /books/ });
+const NO_FOLDER = adviceOf('power/folder-not-synced', { change: /rename|creation/, file: /books/ });
+const IN_WAL = adviceOf('power/sqlite-wal', { unsynced: /.*books-wal \w+/ });
+const IN_JOURNAL = adviceOf('power/sqlite-journal', { unsynced: /.*books-journal \w+/ });
 
 type Row = readonly [language: keyof typeof COMMANDS, way: string, blame: RegExp | 'is right'];
 const COMMANDS = {
@@ -26,18 +28,18 @@ const ROWS: readonly Row[] = [
     [language, 'rename-file', NO_FOLDER],
     [language, 'rename-file-folder', 'is right'],
   ]),
-  ['Python', 'sqlite-wal-off', /books.* not synced.* PRAGMA synchronous/],
+  ['Python', 'sqlite-wal-off', pattern`${IN_WAL}|${adviceOf('power/sqlite-journal', { unsynced: /.*books.*/ })}`],
   ['Python', 'sqlite-wal-normal', IN_WAL],
   ['Python', 'sqlite-delete-full', IN_JOURNAL],
   ['Python', 'sqlite-wal-full', 'is right'],
   ['Python', 'sqlite-delete-extra', 'is right'],
   ['Python', 'append', NO_FSYNC],
   ['Python', 'append-dsync', 'is right'],
-  ['Python', 'mmap', /bytes of books were not synced/],
+  ['Python', 'mmap', NO_FSYNC],
   ['Python', 'mmap-msync', 'is right'],
 ];
 
-test.each(ROWS)('hooks in %s, %s: %s', (language, way, blame) => {
+test.each(ROWS)('hooks in %s, %s: only a missing sync is blamed', (language, way, blame) => {
   const { run, path } = user();
   const env = { ...process.env, CGO_ENABLED: '0' };
   if (language === 'Go') execFileSync('go', ['build', '-o', 'ledger', program('ledger.go')], { cwd: path, env });

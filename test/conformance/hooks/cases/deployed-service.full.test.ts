@@ -4,6 +4,7 @@ import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance 
 import type { Circumstances } from '../../../../properties/results/reasons/hooks.ts';
 import { KNOWN } from '../../../known.ts';
 import { searchRows } from '../../../search.ts';
+import { causeAfter } from '../../../sentences.ts';
 import { flat } from '../provider/adapter.ts';
 import { blamedIn, factsIn, inFolder, PROGRAMS, testFile, testModule, warningsIn } from '../run.ts';
 
@@ -71,14 +72,14 @@ test.each(searchRows(CAUGHT_WITH_OPTION))('the design "%s" passes hooks-%s witho
 });
 
 test.each([
-  ['second connection', 'reserve', 'reserve hooks/never-clear', 'many calls come to one process'],
-  ['second connection, impatient pool', 'reserve', 'reserve hooks/never-clear', 'many calls come to one process'],
+  ['second connection', 'reserve', 'reserve hooks/never-clear', causeAfter({ after: 'crowd' })],
+  ['second connection, impatient pool', 'reserve', 'reserve hooks/never-clear', causeAfter({ after: 'crowd' })],
   ['three tries, then refused', 'post', 'post hooks/unclear-as-refusal', 'its retries fail too'],
   ['cache is cleared last', 'post', 'lookUp hooks/', 'returned "absent"'],
 ])('the design "%s" fails the statements of %s at one replica', KNOWN, async (design, hook, blamed, text) => {
   const run = await tested(design, [`${hook}-statements`], {});
   expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining(blamed)]);
-  expect(flat(run)).toContain(text);
+  expect(flat(run)).toMatch(text);
 });
 
 test('a crowd goes on before its calls time out, also if the service is never found at rest', KNOWN, async () => {
@@ -89,7 +90,7 @@ test('a crowd goes on before its calls time out, also if the service is never fo
 test('a mark that only a start removes fails if one of two replicas is killed', KNOWN, async () => {
   const run = await tested('mark until a start', ['post-statements'], { kills: true, replicas: 2 });
   expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(/^post /)]);
-  expect(flat(run)).toContain('one replica is killed during post');
+  expect(flat(run)).toMatch(causeAfter({ after: 'kill', killed: 'one replica', interrupted: 'post' }));
   const alone = await tested('mark until a start', ['post-statements'], { kills: true });
   expect(alone.exitCode, alone.text).toBe(0);
 });
@@ -121,7 +122,7 @@ test('the same mark fails in hooks that have replicas themselves', KNOWN, async 
     cases: ['hooks-post-statements'],
   });
   expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(/^post /)]);
-  expect(flat(run)).toContain('one replica is killed during post');
+  expect(flat(run)).toMatch(causeAfter({ after: 'kill', killed: 'one replica', interrupted: 'post' }));
 });
 
 test.each<[design: string, ids: string[], options: Options]>([

@@ -4,6 +4,7 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
+import { fixAfter } from '../../../sentences.ts';
 import { flat } from '../provider/adapter.ts';
 import { blamedIn, factsIn, PROGRAMS } from '../run.ts';
 
@@ -43,6 +44,7 @@ function tested(traits: string, ids: string[], options: ConformanceOptions = {})
 }
 
 const POST = ['plain', 'post-statements'];
+const OUTBOX = fixAfter('hooks/wrong-balance', { job: 'not interrupted', after: 'error', moved: 'too little' });
 
 test.for([
   ['not idempotent', /That job is stopped before (the "COMMIT"|"DELETE FROM jobs)/],
@@ -51,7 +53,7 @@ test.for([
   ['not idempotent,at once,slow job', /That job is stopped before /],
   ['acknowledges first', /That job is stopped before .*A day has passed/],
   ['redis,not idempotent', /That job is stopped before (the "COMMIT"|"ZREM")/],
-  ['redis,no sweep of the queue', /a transactional outbox/],
+  ['redis,no sweep of the queue', OUTBOX],
 ] as const)('a service with the traits "%s" fails, and the report has the fault', KNOWN, async ([traits, report]) => {
   const run = await tested(traits, POST);
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);

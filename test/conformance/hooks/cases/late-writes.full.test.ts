@@ -11,6 +11,7 @@ import {
 import { expect, onTestFinished, test } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
+import { causeAfter } from '../../../sentences.ts';
 import { flat } from '../provider/adapter.ts';
 import { blamedIn } from '../run.ts';
 import { Wallet, type WalletRequest } from '../wallet-in-memory.ts';
@@ -67,7 +68,7 @@ test(
   async () => {
     const run = await tested(false, 'reserve-statements');
     expect(blamedIn(run.result), run.text).toEqual(['release hooks/overtaken']);
-    expect(flat(run)).toContain('a request of reserve arrives only after later calls');
+    expect(flat(run)).toMatch(causeAfter({ after: 'late request', at: 'provider', interrupted: 'reserve' }));
   },
 );
 

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { SIDECAR_FILE, withoutSamples } from '../../../../conformance/hooks/file/file.ts';
 import { openHooks } from '../../../../conformance/kit/hooks/open.ts';
 import { type Conformance, runConformance } from '../../../../index.ts';
+import { fixAfter } from '../../../sentences.ts';
 import { ledger, wallet } from '../file-wallet.ts';
 import { blamedIn, inFolder, PROGRAMS, testFile, warningsIn } from '../run.ts';
 
@@ -42,8 +43,8 @@ test('a token that expires on the way is not blamed, and the stages before it st
 
 test.each([{ ledger }, {}])('only a timer that overflows is named as one (%#)', async (options) => {
   const reportOf = async (trait: string) => flat(await runConformance('hooks', wallet(trait), { ...options, cases }));
-  expect(await reportOf('timer for each hold')).toMatch(/Fix .*`setTimeout` takes more than 24.8 days/);
-  expect(await reportOf('expires after 30 days')).toMatch(/Fix let each timer, sweeper and TTL wait/);
+  expect(await reportOf('timer for each hold')).toMatch(fixAfter('hooks/hold-ends-early', { timer: 'overflows' }));
+  expect(await reportOf('expires after 30 days')).toMatch(fixAfter('hooks/hold-ends-early', { after: 'wait' }));
 });
 
 /** The API ends a hold after `hours`, and its file states `hold`. */

@@ -6,6 +6,7 @@ import { json } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
+import { causeAfter } from '../../../sentences.ts';
 import { PENDING_BUGS } from '../ledger-bugs.ts';
 import { flat } from '../provider/adapter.ts';
 import { blamedIn } from '../run.ts';
@@ -82,7 +83,7 @@ test('a post that takes its last poll for a refusal fails, although its polls wo
   const run = await tested({ mostPolls: 30, delayMs: 2_000, afterLastPoll: 'refused' }, id);
   expect(blamedIn(run.result), run.text).toEqual([`${hook} hooks/${code}`]);
   expect(flat(run)).toContain('since the operation stays pending (29 times)');
-  expect(flat(run)).toContain('polls stays pending');
+  expect(flat(run)).toMatch(causeAfter({ after: 'pending operation', interrupted: 'post' }));
 });
 
 test.each([30, Infinity])('a post that polls %s times, and never refuses, passes', KNOWN, async (mostPolls) => {

@@ -5,6 +5,7 @@ import { Redis } from 'ioredis';
 import pg from 'pg';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type CreateHooks, type HookFields, runConformance } from '../../../../index.ts';
+import { fixAfter } from '../../../sentences.ts';
 import { createHooks, flat, ledger, SERVICE } from '../provider/adapter.ts';
 import { blamedIn } from '../run.ts';
 
@@ -66,7 +67,8 @@ const tested = (hooks: CreateHooks, id: string, options: object) =>
 test.each(Object.values(DATABASES))('a release that ignores the error of its mark fails on $kind', async (database) => {
   const run = await tested(marking('ignores an error'), 'release-statements', { database });
   expect(blamedIn(run.result), run.text).toEqual(['release hooks/overtaken']);
-  expect(flat(run)).toContain('let release check the result of each request or write');
+  const fix = fixAfter('hooks/overtaken', { after: 'error', response: 'done' }, { interrupted: 'release' });
+  expect(flat(run)).toMatch(fix);
 });
 
 test.each(['exits', 'waits for a lease'])('a lookup that %s after an error passes', async (trait) => {

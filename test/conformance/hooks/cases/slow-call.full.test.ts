@@ -7,6 +7,7 @@ import pg from 'pg';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Conformance, type CreateHooks, type HookFields, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
+import { causeAfter, fixAfter, pattern } from '../../../sentences.ts';
 import { expectCaught, LEASE_BUGS } from '../ledger-bugs.ts';
 import { createHooks as adapter, ledger as adapterLedger, flat, SERVICE } from '../provider/adapter.ts';
 import { blamedIn, PROGRAMS } from '../run.ts';
@@ -49,7 +50,7 @@ describe.each([
   test('fails if the write is not fenced', KNOWN, async () => {
     const unfenced = await run('unfenced', options);
     await expectCaught(LEASE_BUGS.unfenced, async () => unfenced);
-    expect(flat(unfenced)).toMatch(/6 minutes pass.*it fails if minutes pass during/);
+    expect(flat(unfenced)).toMatch(pattern`6 minutes pass.*${causeAfter({ after: 'slow call', interrupted: 'post' })}`);
   });
 
   test.each(['fenced', 'impatient'])('passes if the wallet is %s', async (design) => {
@@ -135,7 +136,7 @@ const polling =
 test('a poll whose timeout is taken for a refusal fails', KNOWN, async () => {
   const run = await runConformance('hooks', polling('refused'), await slowService());
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/refused-without-reason']);
-  expect(flat(run)).toContain('when a deadline or the last poll has passed');
+  expect(flat(run)).toMatch(fixAfter('hooks/refused-without-reason', { after: 'slow call', response: 'refused' }));
 });
 
 test('a poll that answers unknown at its deadline passes', async () => {

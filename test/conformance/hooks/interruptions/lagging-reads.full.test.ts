@@ -2,6 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
+import { causeAfter } from '../../../sentences.ts';
 import { flat } from '../provider/adapter.ts';
 import { blamedIn, PROGRAMS } from '../run.ts';
 
@@ -40,7 +41,7 @@ describe.each(['postgres', 'mysql'] as const)('a service on %s', (kind) => {
   ])('fails with its %s', KNOWN, async (design, hook, blamed) => {
     const run = await tested(design, [hook]);
     expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(blamed)]);
-    expect(flat(run)).toContain(`the read replica lacks the last write during ${hook}`);
+    expect(flat(run)).toMatch(causeAfter({ after: 'lagging reads', interrupted: hook }));
   });
 
   test('passes if only its ledger and a first try of lookup read from the replica', KNOWN, async () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { runSchedule } from 'composite-finality/fast-check';
 import { expect, test } from 'vitest';
 import { type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { fixOf, harmOf, pattern } from '../../../sentences.ts';
 import { booksIn, ledger, postOnly, wallet } from '../file-wallet.ts';
 import { expectCaught, WALLET_BUGS } from '../ledger-bugs.ts';
 import { blamedIn, inFolder, PROGRAMS, testModule } from '../run.ts';
@@ -11,7 +12,10 @@ async function tested(hooks: CreateHooks, id: string, options: object = {}) {
   const { exitCode, result, text } = await runConformance('hooks', hooks, { cases: [`hooks-${id}`], ...options });
   return { exitCode, blamed: blamedIn(result), text: text.replace(/\s+/g, ' ') };
 }
-const saying = (exitCode: number, part: string) => ({ exitCode, text: expect.stringContaining(part) });
+const saying = (exitCode: number, part: string | RegExp) => ({
+  exitCode,
+  text: expect.stringMatching(pattern`${part}`),
+});
 const moduleOf = (trait: string) => `import { wallet } from '${join(PROGRAMS, '../file-wallet.ts')}';
   export const createHooks = wallet('${trait}');`;
 
@@ -79,8 +83,8 @@ test.concurrent.each<[object, number, string]>([
 
 test.concurrent.each([
   ['sweeper', 'time', 1, 'After a wait, post(key-3) returned "refused"'],
-  ['purges released', 'time', 1, 'has forgotten a key after a day'],
-  ['gives back twice', 'balance', 1, 'the hook release leaves a wrong balance'],
+  ['purges released', 'time', 1, harmOf('hooks/forgets-key')],
+  ['gives back twice', 'balance', 1, harmOf('hooks/wrong-balance', { hook: 'release' })],
   ['gives nothing back', 'balance', 2, 'A `ledger` can tell'],
   ['stock', 'plain', 2, '`act` in the option `ledger`'],
   ['', 'time', 0, 'timers outside createHooks'],
@@ -152,7 +156,7 @@ test('a schedule can let time pass', async () => {
   } as const;
   await runSchedule('hooks', wallet(), schedule, { ledger, afterwards: ({ applied }) => applied.length === 1 });
   await expect(runSchedule('hooks', wallet('sweeper'), schedule, { ledger })).rejects.toThrow(
-    'ends before its promise',
+    harmOf('hooks/hold-ends-early'),
   );
   await expect(runSchedule('hooks', wallet(), schedule, { always: () => false })).rejects.toThrow('before any call');
 });
@@ -170,6 +174,6 @@ test('a release that throws shows the cause, and is not advised to answer done o
   const release = () => Promise.reject(new Error('the void failed', { cause: new Error('it was declined') }));
   const { text } = await tested(async (setting) => ({ ...(await wallet()(setting)), release }), 'plain');
   expect(text).toMatch(
-    /the void failed, caused by: it was declined.* Fix repair what release throws. A release cannot be refused/,
+    pattern`the void failed, caused by: it was declined.* Fix ${fixOf('HOOK-RELEASE hooks/throws')}`,
   );
 });

@@ -1,5 +1,6 @@
 /** The fields `has` and `webhook` of a provider in an effects file. */
 import { expect, test } from 'vitest';
+import { fixAfter } from '../../../sentences.ts';
 import { blamedIn, testFile } from '../run.ts';
 
 const hold = {
@@ -31,7 +32,7 @@ test.concurrent.each([
 ])('a %s connector at a bank without %j', async (style, without, blamed) => {
   const { exitCode, result, text } = await tested(style, { without }, 'post-meets-faults');
   expect([exitCode, blamedIn(result)], text).toEqual([blamed.length, blamed]);
-  expect(text.includes('read the state in the reply')).toBe(blamed.length > 0);
+  expect(fixAfter('hooks/unclear-as-done', { after: 'unusual reply' }).test(text)).toBe(blamed.length > 0);
 });
 
 test('a connector that reads the state is not blamed', async () => {

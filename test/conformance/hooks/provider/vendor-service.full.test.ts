@@ -13,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { isListening } from '../../../../conformance/io/address.ts';
 import { type CreateHooks, describeConformance, runConformance } from '../../../../index.ts';
 import { hooksSchedules, runSchedule } from '../../../../runs/fast-check/index.ts';
+import { fixAfter, harmOf, pattern } from '../../../sentences.ts';
 import { blamedIn, inFolder, PROGRAMS, testFile, testModule } from '../run.ts';
 import { createHooks, EXAMPLE, editedAdapter, flat, ledger, SERVICE, serviceProgram } from './adapter.ts';
 
@@ -247,8 +248,9 @@ describe('in an effects file', () => {
 
   test('requests to an `upstream` meet faults', async () => {
     const newKey = editedAdapter('() => authorize(fields, fields.key)', '() => authorize(fields, crypto.randomUUID())');
+    const fix = fixAfter('hooks/wrong-balance', { after: 'lost reply', at: 'provider' });
     expect(flat(await run(newKey, { upstream: provider }, 'reserve-meets-faults'))).toMatch(
-      /FAIL the hook reserve .*derive each idempotency key/,
+      pattern`FAIL ${harmOf('hooks/wrong-balance', { hook: 'reserve' })}.*${fix}`,
     );
     expect((await run(right, { upstream: provider }, 'lookup-meets-faults')).text).toContain('held: 1 passed');
   });

@@ -1,6 +1,7 @@
 /** The programs in test/corpus/effects/payments-and-notices/, after public reports about retries, races and late events. */
 import { expect, test } from 'vitest';
 import { inCorpus } from '../../../corpus.ts';
+import { fixOf } from '../../../sentences.ts';
 import { fileAt } from '../clock/files.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
 import { PAYMENTS_AND_NOTICES } from './batches.ts';
@@ -21,7 +22,7 @@ test('a refusal after the response gets a fix that names "without", which then s
   const only = 'refused,repeat';
   const first = await tested(twinWithFirstFile('late-failure'), { depth: 1, only, failFast: true });
   expect(reasonIn(first.result, 'SAGA-SUCCESS.notice'), first.text).toBe('missing/refused-later');
-  expect(flat(first.text)).toContain('If merchant never declines such a call, give the effect "without": ["refused"]');
+  expect(flat(first.text)).toMatch(fixOf('missing/refused-later', { service: 'merchant' }));
   const second = await replayer.run('late-failure', 'repaired', { only });
   expect(failedIn(second.result), second.text).toEqual([]);
 });
@@ -29,5 +30,5 @@ test('a refusal after the response gets a fix that names "without", which then s
 test('a handler that puts off an early event is told what "after" leaves untested', async () => {
   const { result, text } = await tested(twinWithFirstFile('order-before-charge'), { depth: 1 });
   expect(failedIn(result), text).toEqual(['EFFECT-WORKS']);
-  expect(flat(text)).toContain('name that under "after"; it is then never sent before that action');
+  expect(reasonIn(result, 'EFFECT-WORKS')).toBe('works/too-early');
 });

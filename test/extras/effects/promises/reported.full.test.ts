@@ -7,21 +7,22 @@ import { NOTICES } from '../../../../runs/notices.ts';
 import { COMMAND } from '../../../command.ts';
 import { KNOWN } from '../../../known.ts';
 import { sizeOf } from '../../../search.ts';
+import { fixOf, pattern } from '../../../sentences.ts';
 import { failedIn, flat, tester } from '../tested.ts';
 import { reported } from './files.ts';
 
 const { tested, written, folder } = tester();
 
 describe.each([
-  ['tcc', 'time-passes', 'EFFECT-PROMISE.stock', '"expires.hold" of the service warehouse'],
+  ['tcc', 'time-passes', 'EFFECT-PROMISE.stock', fixOf('promise/expired', { service: 'warehouse' })],
   ['room', 'time-passes,rival', 'EFFECT-OVERSOLD.stay', 'time-passes at stay/charge.do and stay of another customer'],
-  ['one-process', 'kill-before,repeat', 'SAGA-SUCCESS.payout', 'keep an accepted job in a store'],
+  ['one-process', 'kill-before,repeat', 'SAGA-SUCCESS.payout', fixOf('job/vanished')],
   ['credit', 'reply-lost', 'EFFECT-ACK.charge', 'webhook charge.done'],
   ['dropped', 'down', 'SAGA-SUCCESS.payout', 'list the failed state under "gone"'],
 ])('effects/promises/%s under %s', (name, only, id, words) => {
   test('fails', KNOWN, async () => {
     const { result, text } = await tested(reported(name), { only, jobs: 1, failFast: true });
-    expect([failedIn(result), flat(text)]).toEqual([[id], expect.stringContaining(words)]);
+    expect([failedIn(result), flat(text)]).toEqual([[id], expect.stringMatching(pattern`${words}`)]);
   });
 
   test('has a twin that passes', async () => {

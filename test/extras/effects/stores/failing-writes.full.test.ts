@@ -1,6 +1,6 @@
 /** A server's write is lost on its way, or gets an error from its store. */
 import { describe, expect, test } from 'vitest';
-import { failedIn, flat, reasonIn, tester } from '../tested.ts';
+import { failedIn, flat, reasonIn, tester, withCodes } from '../tested.ts';
 import { mysql, postgres, redis, served } from './files.ts';
 
 const { tested } = tester();
@@ -37,7 +37,7 @@ test('an error at COMMIT PREPARED leaves the branch in doubt', async () => {
     tested({ ...served('prepared.mjs', { STYLE }), ...postgres() }, { only: 'error-before,request-lost', jobs: 1 });
   const { result, text } = await prepared('trusts-errors');
   expect(failedIn(result), text).toContain('SAGA-LEAK.prepared-transaction');
-  expect(flat(text)).toMatch(/left in doubt.*"commit prepared \?" \(the server gave an error/);
+  expect(withCodes({ result, text })).toMatch(/\[left\/prepared .*"commit prepared \?" \(the server gave an error/);
   const twin = await prepared('right');
   expect(twin.exitCode, twin.text).toBe(0);
 });

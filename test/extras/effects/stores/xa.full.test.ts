@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { searchTest } from '../../../search.ts';
 import { usersServer } from '../database/servers.ts';
-import { failedIn, flat, reasonIn, tester } from '../tested.ts';
+import { flat, tester, withCodes } from '../tested.ts';
 import { example, MARIADB, mysql, postgres, served } from './files.ts';
 
 const { tested, written } = tester();
@@ -15,19 +15,18 @@ describe('examples/xa', () => {
   });
 
   test.each([
-    ['no-log', 'branches/split', /one branch committed and another rolled back: .*"xa commit \?".*"xa rollback \?"/],
-    ['no-recovery', 'left/prepared', /a branch was left in doubt: .*"xa prepare \?/],
-  ])('with %s it fails', async (style, reason, cause) => {
-    const { exitCode, result, text } = await tested(example('xa/transfer', style), UNTIL_A_KILL_FAILS);
-    expect([exitCode, flat(text)], text).toEqual([1, expect.stringMatching(cause)]);
-    expect(failedIn(result).map((id) => reasonIn(result, id))).toContain(reason);
+    ['no-log', /\[branches\/split .*"xa commit \?".*"xa rollback \?"/],
+    ['no-recovery', /\[left\/prepared .*"xa prepare \?/],
+  ])('with %s it fails', async (style, cause) => {
+    const run = await tested(example('xa/transfer', style), UNTIL_A_KILL_FAILS);
+    expect([run.exitCode, withCodes(run)], run.text).toEqual([1, expect.stringMatching(cause)]);
   });
 
   test('Bitronix passes the kills with its journal, and fails with its null journal', async () => {
     const right = await tested(example('xa/bitronix', 'right'), { only: 'kill-after', jobs: 1 });
     expect(right.exitCode, right.text).toBe(0);
-    const { exitCode, text } = await tested(example('xa/bitronix', 'no-log'), UNTIL_A_KILL_FAILS);
-    expect([exitCode, flat(text)], text).toEqual([1, expect.stringContaining('one branch committed and another')]);
+    const wrong = await tested(example('xa/bitronix', 'no-log'), UNTIL_A_KILL_FAILS);
+    expect([wrong.exitCode, withCodes(wrong)], wrong.text).toEqual([1, expect.stringContaining('[branches/split ')]);
   });
 
   searchTest('Bitronix with its journal fails only if a commit does not arrive', async () => {

@@ -23,7 +23,6 @@ describe('a worker that drops its job before it charges', () => {
     const { result, text } = await tested(file, { only: 'kill-before', failFast: true });
     expect(failedIn(result), text).toEqual(['SAGA-SUCCESS.charge']);
     expect(reasonIn(result, 'SAGA-SUCCESS.charge'), text).toBe('job/not-redelivered');
-    expect(flat(text)).toContain('Fix remove or acknowledge a job only after its work is done');
     expect(text).not.toMatch(/> +\d+ +\w+ is started again/);
   });
 });

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { runConformance } from '../../../../runs/library/conformance.ts';
 import { folder } from '../../../bin/folder.ts';
+import { causeOf, pattern } from '../../../sentences.ts';
 
 const STARTER = fileURLToPath(new URL('../../../../starters/saga.py', import.meta.url));
 const { path, written, remove } = folder();
@@ -15,5 +16,5 @@ test('if the orchestrator has exited, that is the cause', async () => {
   );
   const options = { cases: ['all-goes-well', 'reply-lost'], jobs: 1 };
   const { text } = await runConformance('saga', `stdio:sh '${path}/exits.sh'`, options);
-  expect(text.replace(/\s+/g, ' ')).toContain('Cause the program has ended: it exited with code 3');
+  expect(text).toMatch(pattern`Cause +${causeOf('target/ended', { how: 'exited with code 3' })}`);
 });

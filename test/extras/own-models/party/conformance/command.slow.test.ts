@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { folder } from '../../../../bin/folder.ts';
 import { fullRows, fullTest } from '../../../../level.ts';
+import { causeOf } from '../../../../sentences.ts';
 
 const { path, finality, written, remove } = folder();
 afterAll(remove);
@@ -114,7 +115,7 @@ describe('under --power-loss', () => {
   test('a bank without fsync fails, the report names the file, and a replay cuts the power too', () => {
     const file = changedBank('unsynced.py', 'os.fsync(file.fileno())', 'pass');
     const { code, out } = testBank(file, '--power-loss');
-    expect([code, out]).toEqual([1, expect.stringMatching(/Cause .* bytes of bank\.json were not synced/)]);
+    expect([code, out]).toEqual([1, expect.stringMatching(causeOf('power/file-not-synced', { file: 'bank.json' }))]);
     expect(finality(['replay', failureIn(out)]).out).toContain('STILL FAILS');
   });
 
