@@ -1,6 +1,7 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 import { KNOWN_TAG } from './scripts/checks/known.ts';
 import { LongestFirst } from './scripts/checks/longest-first.ts';
+import { FILES_AT_ONCE, QUICK_FILES_AT_ONCE } from './scripts/checks/seconds.ts';
 import { SOURCE_FOLDERS } from './test/arrows.ts';
 
 const source = (path: string): string => new URL(path, import.meta.url).pathname;
@@ -9,8 +10,8 @@ const source = (path: string): string => new URL(path, import.meta.url).pathname
 const SUFFIXES = ['slow', 'realtime', 'full'] as const;
 const filesOf = (suffix: string): string => `test/**/*.${suffix}.test.ts`;
 
-/** These tests often wait for a server or a timeout, so a third worker keeps two cores busy. `.ci/full` asks for more in some lanes. */
-const WITH_PROCESSES = { maxWorkers: Number(process.env.FILES_AT_ONCE ?? 3), sequence: { groupOrder: 1 } };
+/** These tests often wait for a server or a timeout, so a third worker keeps two cores busy. The tests of `.ci/full` wait still more. */
+const WITH_PROCESSES = { maxWorkers: process.env.CHECKS === 'full' ? FILES_AT_ONCE : 3, sequence: { groupOrder: 1 } };
 
 export default defineConfig({
   /** As in tsconfig.json. */
@@ -48,7 +49,7 @@ export default defineConfig({
     hookTimeout: 1_200_000,
     /** Nothing of ours has state of its own, and loading everything anew for every file takes a fifth of the time. */
     isolate: false,
-    maxWorkers: 2,
+    maxWorkers: QUICK_FILES_AT_ONCE,
     /** Transforming the sources takes longer than most test files do, so the result is kept between runs. */
     fsModuleCache: true,
     /** The A2A SDK prints each card that it refuses. */

@@ -46,18 +46,14 @@ digest_of_tree() {
   echo "$(GIT_INDEX_FILE=$work/index git write-tree) $(node --version)"
 }
 
-# plan_lane LANE [--resume]: notes which files of the lane have to run.
-plan_lane() {
-  node --import tsx scripts/checks/print-lane.ts "$@" >"$work/$1.plan"
-}
-
-# run_planned LANE failed|other: runs the planned files whose last run has failed, or the other ones.
+# run_planned failed|other: runs the planned files whose last run has failed, or the other ones. All lanes share one pool of workers,
+# so that no lane's last file leaves the cores idle.
 run_planned() {
   local files
-  files=$(sed -n "s/^$2 //p" "$work/$1.plan")
+  files=$(sed -n "s/^$1 //p" "$work/plan")
   # Without a file, vitest would run all tests.
   [ -n "$files" ] || return 0
-  test_step "$1" "its $2 test files" npx vitest run ${KNOWN_ONLY:+--tagsFilter=known} $files \
+  test_step vitest "the $1 test files" npx vitest run ${KNOWN_ONLY:+--tagsFilter=known} $files \
     --reporter=./scripts/checks/finished-files-reporter.ts
 }
 

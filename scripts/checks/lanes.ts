@@ -9,8 +9,8 @@ import { fileURLToPath } from 'node:url';
 export const ROOT: string = fileURLToPath(new URL('../..', import.meta.url));
 
 export interface LaneSettings {
-  /** How many slow files `.ci/full` runs at once. A lane whose tests often wait in real time needs more of them to keep two cores busy. */
-  readonly filesAtOnce: number;
+  /** The most that the lane's slow files may add to `.ci/full` on two cores, by their seconds in `test/seconds.json`. */
+  readonly budgetMinutes: number;
   readonly folders: readonly string[];
 }
 

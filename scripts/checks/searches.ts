@@ -3,6 +3,7 @@
  * group of test files in `.ci/lanes.json`.
  */
 import { testFilesOf } from './lanes.ts';
+import { isQuick } from './seconds.ts';
 import { shuffled } from './shuffled.ts';
 import { importsAnyOf } from './test-imports.ts';
 
@@ -18,8 +19,6 @@ export interface SeededSearch {
 const SOURCES_OF_VARIATION: readonly string[] = ['test/search.ts', 'fast-check', '@fast-check/vitest'];
 
 export const variesWithSeed = (testFile: string): boolean => importsAnyOf(testFile, SOURCES_OF_VARIATION);
-
-const isQuick = (path: string): boolean => !/\.(slow|full|realtime)\.test\.ts$/.test(path);
 
 /** The quick files come first, and share one run of vitest. Each other file is a search of its own. */
 function searchesOf(lane: string, seed: number): readonly SeededSearch[] {

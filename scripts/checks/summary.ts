@@ -11,6 +11,8 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { currentScope, readFinished, resultsIn } from './finished-files.ts';
 import { filesToCheck, KNOWN_TAG } from './known.ts';
+import { laneOf } from './lanes.ts';
+import { shareOfRun } from './seconds.ts';
 import { print, tableLines } from './table.ts';
 
 interface ReportedTest {
@@ -28,16 +30,22 @@ interface ReportedFile {
   readonly assertionResults: readonly ReportedTest[];
 }
 
-interface CiStep {
+/** What a step, or a test file, has come to. */
+interface Tally {
   /** The row of the table that counts it. */
+  readonly row: string;
+  readonly passed: number;
+  readonly failures: readonly string[];
+  readonly skipped: readonly string[];
+}
+
+interface CiStep {
   readonly row: string;
   /** In seconds since the script began. */
   readonly began: number;
   readonly ended: number;
   readonly files: readonly ReportedFile[];
-  readonly passed: number;
-  readonly failures: readonly string[];
-  readonly skipped: readonly string[];
+  readonly tallies: readonly Tally[];
 }
 
 const SLOWEST_SHOWN = 15;
@@ -56,40 +64,42 @@ function filesReportedIn(path: string): readonly ReportedFile[] {
   }
 }
 
-/** A step that runs no vitest counts as one test. */
-function stepIn(line: string): CiStep {
-  const [row = '', title = '', began, ended, exitCode, report = ''] = line.split('\t');
-  const times = { row, began: Number(began), ended: Number(ended) };
-  const ownFailure = exitCode === '0' ? [] : [`${title}: exit code ${exitCode}`];
-  if (report === '') return { ...times, files: [], passed: 1 - ownFailure.length, failures: ownFailure, skipped: [] };
-
-  const files = filesReportedIn(report).map((file) => ({ ...file, name: relative('.', file.name) }));
-  const tests = files.flatMap(({ name, assertionResults }) =>
-    assertionResults.filter(isAskedFor).map(({ fullName, status }) => ({ name: `${name}: ${fullName}`, status })),
-  );
+/** The lanes share one run of vitest, so with lanes a file counts in the row of its own lane, and not in that of its step. */
+function tallyOfFile({ name, status, assertionResults }: ReportedFile, rowOfStep: string): Tally {
   const namesWhere = (isWanted: (status: string) => boolean): readonly string[] =>
-    tests.filter(({ status }) => isWanted(status)).map(({ name }) => name);
-  const brokenFiles = files
-    .filter(
-      ({ status, assertionResults }) =>
-        status === 'failed' && assertionResults.every((each) => each.status !== 'failed'),
-    )
-    .map(({ name }) => `${name}: it failed outside its tests`);
-  const failures = [
-    ...namesWhere((status) => status === 'failed'),
-    ...brokenFiles,
-    ...(tests.length === 0 ? [`${title}: no test ran`] : []),
-  ];
+    assertionResults
+      .filter((test) => isAskedFor(test) && isWanted(test.status))
+      .map(({ fullName }) => `${name}: ${fullName}`);
+  const failedTests = namesWhere((status) => status === 'failed');
+  const isBroken = status === 'failed' && failedTests.length === 0;
   return {
-    ...times,
-    files,
+    row: lanes.find((lane) => lane === laneOf(name)) ?? rowOfStep,
     passed: namesWhere((status) => status === 'passed').length,
-    failures: failures.length > 0 ? failures : ownFailure,
+    failures: isBroken ? [`${name}: it failed outside its tests`] : failedTests,
     skipped: namesWhere((status) => status !== 'passed' && status !== 'failed'),
   };
 }
 
-const passedIn = (steps: readonly CiStep[]): number => steps.reduce((sum, { passed }) => sum + passed, 0);
+const passedIn = (tallies: readonly Tally[]): number => tallies.reduce((sum, { passed }) => sum + passed, 0);
+
+const notPassedIn = (tallies: readonly Tally[]): number =>
+  tallies.flatMap(({ failures, skipped }) => [...failures, ...skipped]).length;
+
+const failureIn = (row: string, failure: string): Tally => ({ row, passed: 0, failures: [failure], skipped: [] });
+
+/** A step that runs no vitest counts as one test. */
+function stepIn(line: string): CiStep {
+  const [row = '', title = '', began, ended, exitCode, report = ''] = line.split('\t');
+  const files = filesReportedIn(report).map((file) => ({ ...file, name: relative('.', file.name) }));
+  const tallies = files.map((file) => tallyOfFile(file, row));
+  const hasFailedTests = tallies.some(({ failures }) => failures.length > 0);
+  const hasNoTests = passedIn(tallies) + notPassedIn(tallies) === 0;
+
+  if (report !== '' && hasNoTests) tallies.push(failureIn(row, `${title}: no test ran`));
+  else if (exitCode !== '0' && !hasFailedTests) tallies.push(failureIn(row, `${title}: exit code ${exitCode}`));
+  else if (report === '') tallies.push({ row, passed: 1, failures: [], skipped: [] });
+  return { row, began: Number(began), ended: Number(ended), files, tallies };
+}
 
 /** Steps may run side by side, so a second counts once however many steps have run in it. */
 function secondsTakenBy(steps: readonly CiStep[]): number {
@@ -98,54 +108,51 @@ function secondsTakenBy(steps: readonly CiStep[]): number {
   return new Set(steps.flatMap(secondsOfStep)).size;
 }
 
-function rowOf(name: string, steps: readonly CiStep[]): readonly (string | number)[] {
-  const notPassed = steps.flatMap(({ failures, skipped }) => [...failures, ...skipped]).length;
-  return [name, passedIn(steps) + notPassed, notPassed, `${secondsTakenBy(steps)} s`];
-}
-
 /** Accounts for the files of a lane that this run has no report of. Each has passed on this tree before, or is a failure. */
-function stepOfUnreportedFiles(lane: string, reported: ReadonlySet<string>): CiStep {
+function talliesOfUnreportedFiles(lane: string, reported: ReadonlySet<string>): readonly Tally[] {
   const results = resultsIn(currentScope(), readFinished());
   const unreported = filesToCheck(lane, isKnownOnly).filter((file) => !reported.has(file));
-  const passedBefore = unreported.flatMap((file) => results.get(file) ?? []).filter(({ hasPassed }) => hasPassed);
-  const notPassed = unreported.filter((file) => !results.get(file)?.hasPassed);
-  return {
-    row: lane,
-    began: 0,
-    ended: 0,
-    files: [],
-    passed: passedBefore.reduce((sum, { tests }) => sum + tests, 0),
-    failures: notPassed.map((file) => `${file}: it has not passed on this tree`),
-    skipped: [],
-  };
+  return unreported.map((file) => {
+    const result = results.get(file);
+    if (result?.hasPassed !== true) return failureIn(lane, `${file}: it has not passed on this tree`);
+    return { row: lane, passed: result.tests, failures: [], skipped: [] };
+  });
 }
 
-const stepsOfThisRun = readFileSync(stepsFile, 'utf8').split('\n').filter(Boolean).map(stepIn);
-const files = stepsOfThisRun.flatMap((step) => step.files);
+const steps = readFileSync(stepsFile, 'utf8').split('\n').filter(Boolean).map(stepIn);
+const files = steps.flatMap((step) => step.files);
 const reported = new Set(files.map(({ name }) => name));
-const earlierSteps = lanes.map((lane) => stepOfUnreportedFiles(lane, reported));
-const steps = [...stepsOfThisRun, ...earlierSteps];
-const failures = steps.flatMap((step) => step.failures);
-const skipped = steps.flatMap((step) => step.skipped);
-const hasTestFiles = files.length > 0 || passedIn(earlierSteps) > 0;
+const unreported = lanes.flatMap((lane) => talliesOfUnreportedFiles(lane, reported));
+const tallies = [...steps.flatMap((step) => step.tallies), ...unreported];
+const failures = tallies.flatMap((tally) => tally.failures);
+const skipped = tallies.flatMap((tally) => tally.skipped);
+const hasTestFiles = files.length > 0 || passedIn(unreported) > 0;
 
 const secondsOf = ({ startTime, endTime }: ReportedFile): number => Math.round((endTime - startTime) / 1000);
+
+/** A lane's files run among those of other lanes, so its time is their share of the run. */
+function secondsOfRow(row: string): number {
+  if (!lanes.includes(row)) return secondsTakenBy(steps.filter((step) => step.row === row));
+  const filesOfLane = files.filter(({ name }) => laneOf(name) === row);
+  return Math.round(shareOfRun(filesOfLane.map((file) => [file.name, secondsOf(file)])));
+}
+
+function cellsOf(name: string, counted: readonly Tally[], seconds: number): readonly (string | number)[] {
+  return [name, passedIn(counted) + notPassedIn(counted), notPassedIn(counted), `${seconds} s`];
+}
+
 const slowest = files.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, SLOWEST_SHOWN);
 print('\n== the slowest files', ...tableLines(slowest.map((file) => [file.name, `${secondsOf(file)} s`])));
 if (failures.length > 0) print('\n== failures', ...failures);
 if (skipped.length > 0) print('\n== skipped, which counts as a failure here', ...skipped);
 if (!hasTestFiles) print('\nNo test file has run.');
-if (passedIn(earlierSteps) > 0)
-  print(
-    `\n${passedIn(earlierSteps)} tests have passed on this tree before. The table counts them, but not their time.`,
-  );
+if (passedIn(unreported) > 0)
+  print(`\n${passedIn(unreported)} tests have passed on this tree before. The table counts them, but not their time.`);
 
-const rows = [...new Set(steps.map(({ row }) => row))].map((name) =>
-  rowOf(
-    name,
-    steps.filter(({ row }) => row === name),
-  ),
-);
-print('', ...tableLines([[heading, 'tests', 'failures', 'time'], ...rows, rowOf('all', steps)]));
-print(`${passedIn(steps)} passed, ${failures.length} failed, ${skipped.length} skipped`);
+const rowNames = new Set([...lanes, ...tallies.map(({ row }) => row)]);
+const talliesByRow = Map.groupBy(tallies, ({ row }) => row);
+const rows = [...rowNames].map((name) => cellsOf(name, talliesByRow.get(name) ?? [], secondsOfRow(name)));
+const total = cellsOf('all', tallies, secondsTakenBy(steps));
+print('', ...tableLines([[heading, 'tests', 'failures', 'time'], ...rows, total]));
+print(`${passedIn(tallies)} passed, ${failures.length} failed, ${skipped.length} skipped`);
 process.exitCode = hasTestFiles && failures.length + skipped.length === 0 ? 0 : 1;

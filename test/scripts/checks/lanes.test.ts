@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { caseIn, recordedCases } from '../../../scripts/checks/found-cases.ts';
 import { LANES, laneOf, matches, ROOT, SETTINGS_BY_LANE, testFiles } from '../../../scripts/checks/lanes.ts';
-import { LONGEST } from '../../../scripts/checks/longest-first.ts';
 import { roundOf, variesWithSeed } from '../../../scripts/checks/searches.ts';
 import { code, sources } from '../../sources.ts';
 
@@ -57,10 +56,6 @@ test.each([
 test('a file that .ci/run never runs does not ask for the level', () => {
   const asksForLevel = (text: string) => /from '[./]*level\.ts'|env\.CHECKS/.test(text);
   expect(pathsWhere(({ path, text }) => /\.(full|realtime)\.test/.test(path) && asksForLevel(text))).toEqual([]);
-});
-
-test('each file that is to start first exists', () => {
-  expect(testFiles()).toEqual(expect.arrayContaining([...LONGEST]));
 });
 
 test('no test is retried', () => {

@@ -27,7 +27,7 @@ import { KNOWN } from '../known.ts';
     ${body}
   });`;
 
-/** The lane `one` has the file `a`, and the lane `two` has the file `b` with this body. */
+/** The lane `one` has the file `a`, and the lane `two` has the file `b` with this body. By its seconds, `a` is the longer one. */
 function repositoryWith(body: string) {
   const folder = mkdtempDisposableSync(join(tmpdir(), 'finality-resume-'));
   onTestFinished(folder.remove);
@@ -39,11 +39,13 @@ function repositoryWith(body: string) {
   const files = {
     '.gitignore': 'node_modules\n.finality\nignored\n',
     '.ci/lanes.json': JSON.stringify({
-      one: { filesAtOnce: 1, folders: ['test/one/**'] },
-      two: { filesAtOnce: 1, folders: ['test/two/**'] },
+      one: { folders: ['test/one/**'] },
+      two: { folders: ['test/two/**'] },
     }),
     'package.json': '{ "type": "module" }',
-    'vitest.config.js': `export default { cacheDir: 'ignored', test: { tags: [{ name: 'known' }] } };`,
+    'vitest.config.js': `import { LongestFirst as sequencer } from './scripts/checks/longest-first.ts';
+      export default { cacheDir: 'ignored', test: { maxWorkers: 1, sequence: { sequencer }, tags: [{ name: 'known' }] } };`,
+    'test/seconds.json': '{ "test/one/a.test.ts": 2, "test/two/b.test.ts": 1 }',
     'ignored/broken': '',
     'test/one/a.test.ts': `${testFile('a', '', 'KNOWN')} test('not known', () => {});`,
     'test/two/b.test.ts': testFile('b', body),
@@ -80,7 +82,8 @@ test('a killed run resumes without a file that has passed, and its table counts 
 
 test('after a change every file runs again, and the file that has failed comes first', async () => {
   const { full, mend, change } = repositoryWith(`if (isBroken) throw new Error('broken');`);
-  expect(await full()).toMatchObject({ status: 1, ran: 'a b' });
+  const output = expect.stringMatching(/^one +2 +0 +\d+ s\ntwo +1 +1 +\d+ s\nall +3 +1 /m);
+  expect(await full()).toMatchObject({ status: 1, ran: 'a b', output });
   mend();
   change();
   expect(await full('--resume')).toMatchObject({ status: 0, ran: 'b a' });
