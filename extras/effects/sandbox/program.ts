@@ -108,9 +108,12 @@ const linesOf = (text: string): readonly string[] =>
     .map((line) => line.trim())
     .filter((line) => !/^(at |Node\.js v|Picked up JAVA_TOOL_OPTIONS|[\^~{}\]]*$)/.test(line));
 
+/** Node puts an error without a stack in brackets. It also prints the line that has thrown, so a name before a parenthesis is a call, and no error. */
+const ERROR_LINE = /^\[?[\w.]*(Error|Exception)\b(?!\()/;
+
 function errorIn(lines: readonly string[]): string | undefined {
-  const line = lines.findLast((each) => /^[\w.]*(Error|Exception)\b/.test(each));
-  return line === undefined ? undefined : excerpt(line);
+  const line = lines.findLast((each) => ERROR_LINE.test(each));
+  return line === undefined ? undefined : excerpt(line.replace(/^\[(.*)\]( \{)?$/, '$1'));
 }
 
 /** Returns a hint about `ulimit -v`, to be appended to a message about a program that did nothing. Node's `fetch` reserves some 10 GiB of addresses. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { inCorpus } from '../../corpus.ts';
 import { KNOWN } from '../../known.ts';
 import { fixOf } from '../../sentences.ts';
-import { CHARGE, failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
+import { CHARGE, failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester, unfenced } from './tested.ts';
 
 const { tested, written } = tester();
 
@@ -130,11 +130,12 @@ it.each([
 it('a server that refuses everything is not asked at each gap, and its list is not waited for', async () => {
   const log = written('', 'methods.txt');
   const answer = `fs.appendFileSync('${log}', ask.method + ' '), out.writeHead(401).end()`;
-  const { exitCode, text } = await tested({
+  const file = unfenced({
     ...HEAD,
     serve: { run: `node -e "http.createServer((ask, out) => (${answer})).listen({port})"` },
     effects: { pay: { do: 'POST /pay', list: 'GET /' } },
   });
+  const { exitCode, text } = await tested(file);
   const methods = readFileSync(log, 'utf8').split(' ');
   const countOf = (method: string) => methods.filter((each) => each === method).length;
   expect(exitCode, text).toBeGreaterThan(0);

@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll } from 'vitest';
+import { migrated } from '../../../conformance/harness/effects-file/migration/migrated.ts';
 import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { FAULT_NAMES, type FaultName } from '../../../conformance/harness/search/faults.ts';
 import { adviseByCode } from '../../../extras/effects/advice/reasons.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { type EffectsOptions, type EffectsTested, testEffects } from '../../../runs/extras/effects.ts';
+import { orThrow } from '../../../runs/input-error.ts';
 import { EFFECTS } from '../../../runs/roles.ts';
 
 export const PROGRAMS = fileURLToPath(new URL('programs', import.meta.url));
@@ -22,6 +24,9 @@ export const fileOf = (name: string, folder = PROGRAMS): OlderFile => ({
   ...JSON.parse(readFileSync(join(folder, `${name}.effects.json`), 'utf8')),
   cwd: folder,
 });
+
+/** The file in today's version, without the fence. The fence would ignore what a program notes for the test outside its own folder. */
+export const unfenced = (file: object): object => ({ ...orThrow('the file', migrated(file)).file, longSkips: true });
 
 /** The `without` that leaves only these faults. */
 export const only = (...faults: readonly FaultName[]): Pick<OlderFile, 'without'> => ({

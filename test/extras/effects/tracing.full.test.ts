@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { HEAD, PROGRAMS, tester } from './tested.ts';
+import { HEAD, PROGRAMS, tester, unfenced } from './tested.ts';
 
 const { tested, written, folder } = tester();
 const BY_REQUEST = { books: { stamp: { call: 'GET /', count: 'stamp' } } };
@@ -105,7 +105,7 @@ test('a credential in a value that has changed stays hidden, also where it is cu
 
 test('each of two runs that pass reads its books only before and after the horizon', async () => {
   const log = join(folder, 'readings');
-  const file = stamps('add/call', booksAfter(`echo read >> ${log}`));
+  const file = unfenced(stamps('add/call', booksAfter(`echo read >> ${log}`)));
   const { exitCode, text } = await replayed(file, 'throttled', 'buy/desk POST /ask#1');
   expect([exitCode, readFileSync(log, 'utf8')], text).toEqual([0, 'read\n'.repeat(4)]);
 });
