@@ -17,12 +17,20 @@ import { hasPassed, type RunSummary } from './run.ts';
 /** Returns the first run that does not pass. If all pass, it returns the plain run, from whose points longer schedules grow. */
 export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce): Promise<RunSummary | undefined> {
   const { schedule } = runRequest;
+  const hasPassedWithoutFault = (run: RunSummary | undefined): boolean =>
+    run !== undefined && hasPassed(run) && run.struck.length < schedule.length;
   const plain = await runOnce(runRequest);
-  if (plain === undefined || !hasPassed(plain) || plain.struck.length < schedule.length) return plain;
+  if (plain === undefined || !hasPassed(plain) || hasPassedWithoutFault(plain)) return plain;
+
+  /** A used process may refuse an order before its fault, as when the stock is gone. Such a pass shows nothing, so the run is repeated on a new start. */
+  const runWithSameFaults: RunOnce = async (request) => {
+    const run = await runOnce(request);
+    return hasPassedWithoutFault(run) ? runOnce({ ...request, needsNewStart: true }) : run;
+  };
 
   const variants = new Map<ClientVariant, RunSummary>();
   for (const variant of plain.variants ?? []) {
-    const run = await runOnce({ ...runRequest, variant });
+    const run = await runWithSameFaults({ ...runRequest, variant });
     if (run === undefined || !hasPassed(run)) return run;
     variants.set(variant, run);
   }
@@ -30,10 +38,11 @@ export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce)
   if (schedule.some(({ fault }) => fault === 'time-passes')) return joinRuns(plain, [plain, ...variants.values()]);
 
   const isPatient = plain.mayAskLater === true;
-  const answered = isPatient ? await runOnce({ ...runRequest, retriesAfterLongPauses: isPatient }) : plain;
+  const answered = isPatient ? await runWithSameFaults({ ...runRequest, retriesAfterLongPauses: isPatient }) : plain;
   if (answered === undefined || !hasPassed(answered)) return answered;
 
-  const runs = [answered, ...variants.values()];
+  /** A client that has asked again may have learnt the outcome, so its warnings replace those of the plain run. */
+  const runs = [hasPassedWithoutFault(answered) ? plain : answered, ...variants.values()];
   /** A client that goes on must learn the outcome of each accepted request. */
   const variant = 'a repeat of the accepted request';
   const sequels = new Set([answered, variants.get(variant)].flatMap((run) => run?.sequels ?? []));
@@ -44,9 +53,9 @@ export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce)
     (sequel): RunRequest => ({ ...runRequest, followUpAction: sequel, isFollowUpEarly: true, variant }),
   );
   for (const withSequel of schedule.length === 1 ? [...late, ...early] : []) {
-    const first = await runOnce(withSequel);
+    const first = await runWithSameFaults(withSequel);
     const needsPatience = !withSequel.retriesAfterLongPauses && hasPassed(first) && first?.mayAskLater === true;
-    const run = needsPatience ? await runOnce({ ...withSequel, retriesAfterLongPauses: true }) : first;
+    const run = needsPatience ? await runWithSameFaults({ ...withSequel, retriesAfterLongPauses: true }) : first;
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }

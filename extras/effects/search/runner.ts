@@ -228,7 +228,7 @@ export class ScheduleRunner {
     const runForPurpose: RunOnce = async (runRequest) => {
       if (purpose === 'confirm')
         return isDeepStrictEqual(runRequest, failedRun?.runRequest) ? again : this.confirm(runRequest);
-      const run = await this.search(runRequest, purpose === 'reach');
+      const run = await this.search(runRequest, purpose === 'reach' || runRequest.needsNewStart === true);
       if (run !== undefined && run.broken.length > 0)
         this.failedRuns.set(scheduleText(runRequest.schedule), { runRequest, run });
       return run;

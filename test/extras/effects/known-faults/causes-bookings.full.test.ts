@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../../runs/extras/effects.ts';
 import { inCorpus } from '../../../corpus.ts';
-import { flat, tester } from '../tested.ts';
+import { tester } from '../tested.ts';
 import { CAUSES_BOOKINGS } from './batches.ts';
 import { replayerOf } from './replay.ts';
 
@@ -14,10 +14,15 @@ replayerOf(CAUSES_BOOKINGS).testReplays();
 test('without a key, a refusal after a kill may mean "done already", so the money that stands is a warning', async () => {
   const cwd = inCorpus('effects/causes-bookings/16-pool-payouts');
   const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace(/^key: .*/m, `cwd: ${JSON.stringify(cwd)}`);
-  const { exitCode, text } = await testEffects(written(file, 'keyless.yaml'), {
+  const { exitCode, result } = await testEffects(written(file, 'keyless.yaml'), {
     only: 'kill-after',
     depth: 1,
     yesSandbox: true,
   });
-  expect([exitCode, flat(text)]).toEqual([0, expect.stringContaining('while transfer stands at api')]);
+  /** The wallet runs out after a few orders, and a used process must not hide the warning of either schedule. */
+  const warnings = [
+    expect.stringContaining('sqlite(unlock of app.db)#1'),
+    expect.stringContaining('while transfer stands at api'),
+  ];
+  expect([exitCode, result.oddities]).toEqual([2, warnings]);
 });
