@@ -8,8 +8,8 @@
  */
 
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, changesIn, isUnclear } from '../../../conformance/harness/events/events.ts';
-import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import { type CallEvent, callsIn, changesIn, isUnclear } from '../../../conformance/harness/events/events.ts';
+import { DELIVERY_FAULT_NAMES, type FaultName, faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { HOW_TO_DECLARE_FAILED_JOBS } from '../check/job-traces.ts';
 import { promisesOnlyJob } from '../check/queued-jobs.ts';
 import { type ClientOperation, type RunHistory, requestsOf } from '../history/history.ts';
@@ -51,6 +51,15 @@ function wasUndone({ events, finding }: FailureContext): boolean {
   return states.includes('stands') && states.at(-1) === 'gone';
 }
 
+/** Whether the only faults are webhooks that came at another time, or twice. No call has failed then and no process was killed, so no job was cut off. */
+function hasOnlyMovedWebhooks({ events }: FailureContext): boolean {
+  const faults = callsIn(events).flatMap(({ fault }) => fault ?? []);
+  const movesWebhook = (fault: FaultName): boolean =>
+    DELIVERY_FAULT_NAMES.some((each) => each === fault) && !('kills' in faultNamed(fault));
+  const hasOtherInjection = events.some((event) => event.type === 'note' && event.isInjection);
+  return faults.length > 0 && faults.every(movesWebhook) && !hasOtherInjection;
+}
+
 /** If the missing effect is that of an accepted job, the fix also says how a program may give a job up. */
 export function withAdviceOnFailedJobs(
   explanation: Explanation,
@@ -65,7 +74,7 @@ export function withAdviceOnFailedJobs(
     !requestsOf(operation, history).some(({ outcome }) => outcome === 'ok' && operation.wasPending === true);
   const isMissing = finding.rule === 'SAGA-SUCCESS' || finding.rule === 'EFFECT-ACK';
   if (!isMissing || history.isFaultless || !history.operations.some(isAcceptedJob)) return explanation;
-  if (wasUndone(failure)) return explanation;
+  if (wasUndone(failure) || hasOnlyMovedWebhooks(failure)) return explanation;
 
   const failed = calls.findLast(({ fault }) => fault !== null);
   /** The reasons `missing/…` are about a response that has claimed the effect itself. */

@@ -34,7 +34,7 @@ const MUTANTS: readonly (readonly [mutant: string, fault: FaultName, rule: strin
   ['checksFirst', 'webhook-overlap', 'SAGA-DOUBLE.order', 'met/copy'],
   ['checksFirst', 'webhook-with-request', 'SAGA-DOUBLE.order', 'seen/overlap'],
   ['remembersInMemory', 'kill-before-ack', 'SAGA-DOUBLE.order', 'webhook/twice'],
-  ['acksFirst', 'kill-after-ack', 'EFFECT-ACK.order', 'seen/sequence'],
+  ['acksFirst', 'kill-after-ack', 'EFFECT-ACK.order', 'job/vanished'],
 ];
 
 describe('a shop that waits for a webhook', () => {
