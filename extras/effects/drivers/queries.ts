@@ -209,11 +209,9 @@ export async function runQuery(
   const { status, text, json } = needsLogin ? await sendStepOrQuery(session, order, 'list') : first;
   const isInvariant = session.context.spec.always.some((each) => each === order.effect);
   if (status === 404 && !isInvariant) return { status, text: '', json: undefined };
-  if (status === null || outcomeOfStatus(status) !== 'ok')
-    throw new CouldNotRun(
-      'target',
-      `${routeText(list)} got ${status === null ? 'no reply' : `an error: ${excerpt(text)}`}`,
-    );
+  if (status === null) throw new CouldNotRun('target', `${routeText(list)} got no reply`);
+  if (outcomeOfStatus(status) !== 'ok')
+    throw new CouldNotRun('target', `${routeText(list)} got an error: ${status} ${excerpt(text)}`.trimEnd());
   return { status, text, json };
 }
 

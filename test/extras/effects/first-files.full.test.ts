@@ -139,6 +139,7 @@ it('a server that refuses everything is not asked at each gap, and its list is n
   const methods = readFileSync(log, 'utf8').split(' ');
   const countOf = (method: string) => methods.filter((each) => each === method).length;
   expect(exitCode, text).toBeGreaterThan(0);
+  expect(text).toContain('GET / got an error: 401');
   /** It is run once under the clock, and once in real time. A wait would read the list whenever its time has doubled. */
   expect(countOf('POST')).toBe(2);
   expect(countOf('GET')).toBeLessThan(12);
