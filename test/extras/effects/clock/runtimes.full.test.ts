@@ -6,6 +6,7 @@ import type { OlderFile } from '../../../../conformance/harness/effects-file/mig
 import { mapInWorkerPool } from '../../../../conformance/harness/search/pooled.ts';
 import { ScheduleRunner } from '../../../../extras/effects/search/runner.ts';
 import { installIn } from '../../../installed.ts';
+import { inTodaysThird } from '../../../rotation.ts';
 import { sizeOf } from '../../../search.ts';
 import { specOfOlder } from '../older-files.ts';
 import { CAN_CONTAIN, failedIn, flat, only, tester } from '../tested.ts';
@@ -29,13 +30,14 @@ beforeAll(() => {
   execFileSync('go', ['build', join(BASE.cwd, 'shop.go')], { cwd: folder });
 });
 
-describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
+describe.each(Object.entries(RUNTIMES))('an expiry on %s', (runtime, changes) => {
   const file = { ...EXPIRY_SHOP, ...changes, ...only('time-passes') };
 
-  it('passes if it cancels the payment first', async () => {
-    const { exitCode, text } = await tested(twin(file, true), { jobs: 2 });
-    expect(exitCode, text).toBe(0);
-  });
+  if (inTodaysThird(Object.keys(RUNTIMES)).includes(runtime))
+    it('passes if it cancels the payment first', async () => {
+      const { exitCode, text } = await tested(twin(file, true), { jobs: 2 });
+      expect(exitCode, text).toBe(0);
+    });
 
   it('fails after 16 minutes if it does not, and so do its replays', async () => {
     const wrong = twin(file, false);

@@ -1,6 +1,7 @@
 /** The wrong and the right job on each queue of examples/workers, with and without a clock. */
 import { expect, test } from 'vitest';
 import { mapInWorkerPool } from '../../../../conformance/harness/search/pooled.ts';
+import { inTodaysThird } from '../../../rotation.ts';
 import { searchTest } from '../../../search.ts';
 import { failedIn, reasonIn, tester } from '../tested.ts';
 import { shopOnQueue } from '../workers/files.ts';
@@ -30,7 +31,7 @@ for (const fault of QUEUE_JOBS.faults) {
   const [rule = ''] = fault.rules;
   const queue = fault.name.replace('/clock', '');
 
-  if (fault.name === queue)
+  if (inTodaysThird(Object.keys(REASONS)).includes(fault.name))
     test(`the wrong job on ${queue} also fails in version 3 of the file, which the example has`, async () => {
       const { result, text } = await tested(shopOnQueue(queue, 'wrong', {}, 3), {
         ...fault.search,

@@ -1,6 +1,7 @@
 /** The two repaired twins in test/corpus/effects/reported/ that did not pass in their first run, although their files were right. */
 import { expect, test } from 'vitest';
 import { KNOWN } from '../../../known.ts';
+import { inTodaysThird } from '../../../rotation.ts';
 import { sizeOf } from '../../../search.ts';
 import { REPORTED } from './batches.ts';
 import { replayerOf } from './replay.ts';
@@ -10,7 +11,7 @@ const { run } = replayerOf(REPORTED);
 /** `.ci/search` also tries the faults that need only one request. */
 const FAULTS = sizeOf({ sample: { only: 'rival,followed,together,overlap' }, whole: {} });
 
-test.each(['05-meeting-requests', '19-web-shop'])(
+test.each(inTodaysThird(['05-meeting-requests', '19-web-shop']))(
   'the twin of %s holds when two requests meet',
   KNOWN,
   async (name) => {

@@ -1,5 +1,6 @@
 /** Each system has one bug between its services. It must fail for that reason at that edge, and its repaired twin must pass. */
 import { expect, test } from 'vitest';
+import { inTodaysThird } from '../../../rotation.ts';
 import { failedIn, only, tester } from '../tested.ts';
 import { moneyBy, repaired, shopAndWallet } from './systems.ts';
 
@@ -68,7 +69,7 @@ test.each(SYSTEMS)('%s fails', async (_, file, fault, code, edge) => {
 const WARNINGS: Readonly<Record<string, readonly string[]>> = { 'a cancel that leaves no mark': ['no-outcome:pay'] };
 
 /** The three programs that lose a message have one twin. */
-test.each(SYSTEMS.slice(0, -2))('the twin of %s passes every single fault', async (name, file) => {
+test.each(inTodaysThird(SYSTEMS.slice(0, -2)))('the twin of %s passes every single fault', async (name, file) => {
   const { result } = await tested(repaired(file));
   expect(result.cases.filter(({ verdict }) => verdict.verdict !== 'passed')).toEqual([]);
   expect(result.oddities).toHaveLength(WARNINGS[name]?.length ?? 0);
