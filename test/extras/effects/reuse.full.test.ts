@@ -8,7 +8,7 @@ const files = tester();
 
 it('one process serves the schedules that do not kill it', async () => {
   const { fresh, reused } = await bothWays(files, kiosk('right', 'repeat', 'refused', 'reply-lost', 'kill-after'));
-  expect(reused.seen).toEqual(fresh.seen);
+  expect(reused.seen, reused.text).toEqual(fresh.seen);
   expect([fresh.seen.exitCode, fresh.starts, reused.starts]).toEqual([0, 6, 2]);
 });
 
@@ -16,7 +16,7 @@ it('a call that an old process happens to make while a rival is prepared becomes
   const file = { ...kiosk('', 'rival'), env: { STYLE: 'reads-once', AT: '3' }, given: [{ call: 'POST /visit' }] };
   const { fresh, reused } = await bothWays(files, file);
   expect(fresh.seen.exitCode).toBe(0);
-  expect(reused.seen).toEqual(fresh.seen);
+  expect(reused.seen, reused.text).toEqual(fresh.seen);
 });
 
 it.each<readonly [string, object, number]>([
@@ -29,5 +29,5 @@ it.each<readonly [string, object, number]>([
 ])('the verdict is that of fresh processes if %s', async (_, file, exitCode) => {
   const { fresh, reused } = await bothWays(files, file);
   expect(fresh.seen.exitCode).toBe(exitCode);
-  expect(reused.seen).toEqual(fresh.seen);
+  expect(reused.seen, reused.text).toEqual(fresh.seen);
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { EffectsOptions } from '../../../runs/extras/effects.ts';
-import { HEAD, only, PROGRAMS, type Tester } from './tested.ts';
+import { HEAD, only, PROGRAMS, type Tester, unfenced } from './tested.ts';
 
 export const kiosk = (STYLE: string, ...faults: FaultName[]) => ({
   ...HEAD,
@@ -24,13 +24,13 @@ export async function bothWays({ tested, folder }: Tester, file: object, options
   const searched = async (fresh: boolean) => {
     const STARTS = join(folder, 'starts');
     writeFileSync(STARTS, '');
-    const { exitCode, result } = await tested(
-      { ...file, serve: { ...serve, fresh }, env: { ...env, STARTS } },
+    const { exitCode, result, text } = await tested(
+      unfenced({ ...file, serve: { ...serve, fresh }, env: { ...env, STARTS } }),
       options,
     );
     const findings = result.cases.flatMap(({ id, finding }) => (finding ? [`${id}: ${finding.faults}`] : []));
     const starts = readFileSync(STARTS, 'utf8').split('\n').length - 1;
-    return { seen: { exitCode, findings, levels: result.search?.levels }, starts };
+    return { seen: { exitCode, findings, levels: result.search?.levels }, starts, text };
   };
   return { fresh: await searched(true), reused: await searched(false) };
 }

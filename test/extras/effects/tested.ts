@@ -26,7 +26,10 @@ export const fileOf = (name: string, folder = PROGRAMS): OlderFile => ({
 });
 
 /** The file in today's version, without the fence. The fence would ignore what a program notes for the test outside its own folder. */
-export const unfenced = (file: object): object => ({ ...orThrow('the file', migrated(file)).file, longSkips: true });
+export const unfenced = (file: object): object => ({
+  ...Object(orThrow('the file', migrated(file)).file),
+  longSkips: true,
+});
 
 /** The `without` that leaves only these faults. */
 export const only = (...faults: readonly FaultName[]): Pick<OlderFile, 'without'> => ({

@@ -46,9 +46,9 @@ it('has the system that Compose would start, and none of its secrets', () => {
       env: { MODE: 'override', PARTNER: 'https://shop:{env.WORD}@partner.test' },
     },
     shipper: { run: 'node ship.js' },
-    wallet: { run: 'node wallet.js 5', cwd: 'wallet', env: { REGION: 'eu' } },
+    wallet: { run: 'node wallet.js {env.LIMIT}', cwd: 'wallet' },
   });
-  expect(passEnv).toEqual(['WORD', 'MAIL_KEY', 'BANK_TOKEN']);
+  expect(passEnv.toSorted()).toEqual(['BANK_TOKEN', 'LIMIT', 'MAIL_KEY', 'REGION', 'WORD']);
 });
 
 it('takes a file with only "include", and the files of COMPOSE_FILE', () => {

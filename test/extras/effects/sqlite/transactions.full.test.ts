@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { testEffects } from '../../../../runs/extras/effects.ts';
-import { failedIn, only, script, tester } from '../tested.ts';
+import { failedIn, only, script, tester, unfenced } from '../tested.ts';
 import { JOURNALS, seats } from './seats.ts';
 
 const { tested, written } = tester();
@@ -91,8 +91,8 @@ test('a script is killed after its mark, and so never charges', async () => {
   expect(schedules[0]?.schedule.steps, text).toEqual([{ at: 'sqlite(unlock of pay.db)#2', fault: 'kill-after' }]);
 });
 
-test('a program without SQLite is never run under the supervisor', async () => {
+test('without SQLite and the fence, a program is never run under the supervisor', async () => {
   const parents = written('', 'parents');
-  expect(await limitsOfPass(script(`cat /proc/$PPID/comm >> ${parents}`, only('kill-after')))).toEqual([]);
+  expect(await limitsOfPass(unfenced(script(`cat /proc/$PPID/comm >> ${parents}`, only('kill-after'))))).toEqual([]);
   expect(readFileSync(parents, 'utf8')).toMatch(/^((?!supervisor).+\n)+$/);
 });

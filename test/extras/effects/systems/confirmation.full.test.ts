@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { type EffectsOptions, testEffects } from '../../../../runs/extras/effects.ts';
 import { NOTICES } from '../../../../runs/notices.ts';
 import { folder as commandFolder } from '../../../bin/folder.ts';
-import { failedIn, flat, reasonIn, script, tester } from '../tested.ts';
+import { failedIn, flat, reasonIn, script, tester, unfenced } from '../tested.ts';
 import { repaired, shopAndWallet } from './systems.ts';
 
 const { tested, written, folder } = tester();
@@ -14,7 +14,7 @@ const MONEY = 'EFFECT-INVARIANT.money';
 
 async function searched(env: object, options: EffectsOptions = {}) {
   const STARTS = join(folder, randomUUID());
-  const file = shopAndWallet('retries', { env: { ...env, STARTS } });
+  const file = unfenced(shopAndWallet('retries', { env: { ...env, STARTS } }));
   const outcome = await tested(file, { jobs: 1, failOnWarnings: true, only: 'reply-lost,request-lost', ...options });
   const money = outcome.result.cases.find(({ id }) => id === MONEY);
   return { ...outcome, text: flat(outcome.text), money, starts: readFileSync(STARTS).length };
@@ -30,7 +30,7 @@ test('a bug without faults costs one further start, however many actions there a
   const STARTS = join(folder, randomUUID());
   const file = shopAndWallet('retries', { env: { STARTS } });
   const actions = { ...file.actions, debit: { at: 'wallet', call: 'POST /debit/{order}' } };
-  const { result, text } = await tested({ ...file, actions }, { jobs: 1 });
+  const { result, text } = await tested(unfenced({ ...file, actions }), { jobs: 1 });
   expect([failedIn(result), readFileSync(STARTS).length], text).toEqual([[MONEY], 3]);
 });
 
