@@ -8,11 +8,11 @@
  */
 
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, callsIn, changesIn, isUnclear } from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, changesIn, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { DELIVERY_FAULT_NAMES, type FaultName, faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { HOW_TO_DECLARE_FAILED_JOBS } from '../check/job-traces.ts';
 import { promisesOnlyJob } from '../check/queued-jobs.ts';
-import { type ClientOperation, type RunHistory, requestsOf } from '../history/history.ts';
+import { type ClientOperation, hasFaultIn, type RunHistory, requestsOf } from '../history/history.ts';
 import { type Delivery, isJobCall, isWorkerCrash, isWorkerRestart } from '../history/jobs.ts';
 import { doneAt, sentAt, timeOf } from '../history/time.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
@@ -53,11 +53,10 @@ function wasUndone({ events, finding }: FailureContext): boolean {
 
 /** Whether the only faults are webhooks that came at another time, or twice. No call has failed then and no process was killed, so no job was cut off. */
 function hasOnlyMovedWebhooks({ events }: FailureContext): boolean {
-  const faults = callsIn(events).flatMap(({ fault }) => fault ?? []);
-  const movesWebhook = (fault: FaultName): boolean =>
-    DELIVERY_FAULT_NAMES.some((each) => each === fault) && !('kills' in faultNamed(fault));
-  const hasOtherInjection = events.some((event) => event.type === 'note' && event.isInjection);
-  return faults.length > 0 && faults.every(movesWebhook) && !hasOtherInjection;
+  const movesWebhook = (fault: FaultName | null): boolean =>
+    DELIVERY_FAULT_NAMES.some((each) => each === fault && !('kills' in faultNamed(each)));
+  const otherEvents = events.filter((event) => event.type !== 'call' || !movesWebhook(event.fault));
+  return hasFaultIn(events) && !hasFaultIn(otherEvents);
 }
 
 /** If the missing effect is that of an accepted job, the fix also says how a program may give a job up. */

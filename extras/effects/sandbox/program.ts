@@ -101,19 +101,21 @@ export class Program {
   }
 }
 
+/** Node prints an error without a stack in brackets, as in `[TypeError: fetch failed] {`. */
+const ERROR_IN_BRACKETS = /^\[(\w*Error: .*)\](?: \{)?$/;
+
 const linesOf = (text: string): readonly string[] =>
   text
     .slice(-8_192)
     .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => !/^(at |Node\.js v|Picked up JAVA_TOOL_OPTIONS|[\^~{}\]]*$)/.test(line));
-
-/** Node puts an error without a stack in brackets. It also prints the line that has thrown, so a name before a parenthesis is a call, and no error. */
-const ERROR_LINE = /^\[?[\w.]*(Error|Exception)\b(?!\()/;
+    .map((line) => line.trim().replace(ERROR_IN_BRACKETS, '$1'))
+    .filter(
+      (line) => !/^(at |Node\.js v|triggerUncaughtException\(|Picked up JAVA_TOOL_OPTIONS|[\^~{}\]]*$)/.test(line),
+    );
 
 function errorIn(lines: readonly string[]): string | undefined {
-  const line = lines.findLast((each) => ERROR_LINE.test(each));
-  return line === undefined ? undefined : excerpt(line.replace(/^\[(.*)\]( \{)?$/, '$1'));
+  const line = lines.findLast((each) => /^[\w.]*(Error|Exception)\b/.test(each));
+  return line === undefined ? undefined : excerpt(line);
 }
 
 /** Returns a hint about `ulimit -v`, to be appended to a message about a program that did nothing. Node's `fetch` reserves some 10 GiB of addresses. */

@@ -12,37 +12,33 @@ import { distinctRemarks } from '../../../properties/results/remarks/index.ts';
 import type { ClientVariant } from '../drivers/run-options.ts';
 import type { RunOnce } from './gap-search.ts';
 import type { RunRequest } from './job.ts';
-import { hasPassed, type RunSummary } from './run.ts';
+import { hasPassed, hasPassedWithoutFault, type RunSummary } from './run.ts';
 
 /** Returns the first run that does not pass. If all pass, it returns the plain run, from whose points longer schedules grow. */
 export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce): Promise<RunSummary | undefined> {
   const { schedule } = runRequest;
-  const hasPassedWithoutFault = (run: RunSummary | undefined): boolean =>
-    run !== undefined && hasPassed(run) && run.struck.length < schedule.length;
   const plain = await runOnce(runRequest);
-  if (plain === undefined || !hasPassed(plain) || hasPassedWithoutFault(plain)) return plain;
-
-  /** A used process may refuse an order before its fault, as when the stock is gone. Such a pass shows nothing, so the run is repeated on a new start. */
-  const runWithSameFaults: RunOnce = async (request) => {
-    const run = await runOnce(request);
-    return hasPassedWithoutFault(run) ? runOnce({ ...request, needsNewStart: true }) : run;
-  };
+  if (plain === undefined || !hasPassed(plain) || hasPassedWithoutFault(plain, schedule)) return plain;
 
   const variants = new Map<ClientVariant, RunSummary>();
   for (const variant of plain.variants ?? []) {
-    const run = await runWithSameFaults({ ...runRequest, variant });
+    const run = await runOnce({ ...runRequest, variant });
     if (run === undefined || !hasPassed(run)) return run;
     variants.set(variant, run);
   }
   /** After `time-passes`, keys and holds may have expired, so no follow-up is sent. That fault has its own points for the requests that follow. */
   if (schedule.some(({ fault }) => fault === 'time-passes')) return joinRuns(plain, [plain, ...variants.values()]);
 
+  /** A client that asks again may learn the outcome, so its run replaces the `first` one, unless it has missed the fault. */
+  async function askAgainLater(request: RunRequest, first: RunSummary): Promise<RunSummary | undefined> {
+    const patient = await runOnce({ ...request, retriesAfterLongPauses: true });
+    return patient !== undefined && hasPassedWithoutFault(patient, schedule) ? first : patient;
+  }
   const isPatient = plain.mayAskLater === true;
-  const answered = isPatient ? await runWithSameFaults({ ...runRequest, retriesAfterLongPauses: isPatient }) : plain;
+  const answered = isPatient ? await askAgainLater(runRequest, plain) : plain;
   if (answered === undefined || !hasPassed(answered)) return answered;
 
-  /** A client that has asked again may have learnt the outcome, so its warnings replace those of the plain run. */
-  const runs = [hasPassedWithoutFault(answered) ? plain : answered, ...variants.values()];
+  const runs = [answered, ...variants.values()];
   /** A client that goes on must learn the outcome of each accepted request. */
   const variant = 'a repeat of the accepted request';
   const sequels = new Set([answered, variants.get(variant)].flatMap((run) => run?.sequels ?? []));
@@ -53,9 +49,9 @@ export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce)
     (sequel): RunRequest => ({ ...runRequest, followUpAction: sequel, isFollowUpEarly: true, variant }),
   );
   for (const withSequel of schedule.length === 1 ? [...late, ...early] : []) {
-    const first = await runWithSameFaults(withSequel);
+    const first = await runOnce(withSequel);
     const needsPatience = !withSequel.retriesAfterLongPauses && hasPassed(first) && first?.mayAskLater === true;
-    const run = needsPatience ? await runWithSameFaults({ ...withSequel, retriesAfterLongPauses: true }) : first;
+    const run = needsPatience ? await askAgainLater(withSequel, first) : first;
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }

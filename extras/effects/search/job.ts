@@ -38,8 +38,6 @@ export type RunRequest = {
   readonly control?: ReplayControl;
   /** True if this one run does without the virtual clock. It then needs a new process. */
   readonly isRealTime?: boolean;
-  /** True if the run must not reuse a running program. */
-  readonly needsNewStart?: boolean;
   /** True if the run only checks that a reused program still works. The deployment is then kept whatever the result, so that the check can be repeated. */
   readonly isHealthCheck?: boolean;
 } & Omit<RunOptions, 'spec' | 'deployment' | 'here' | 'root' | 'watcher'>;

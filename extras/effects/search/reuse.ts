@@ -6,6 +6,7 @@
 
 import { type Action, isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
+import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -14,7 +15,7 @@ import type { TraceRow } from '../advice/rows.ts';
 import { edgeAt, parsePoint, pointIdWithoutNumber } from '../history/points.ts';
 import { violatesEffectWorks } from './gap-search.ts';
 import type { Job, RunRequest } from './job.ts';
-import { hasPassed, type RunSummary } from './run.ts';
+import { hasPassed, hasPassedWithoutFault, type RunSummary } from './run.ts';
 import { remarkOnSingleFailure } from './unconfirmed.ts';
 
 /** Each successful reuse earns one credit, and each wasted attempt costs one. Reuse is given up when the credit is used up. */
@@ -117,11 +118,16 @@ function withFailedHealthCheck(
   };
 }
 
+const textWithoutJumpLengths = ({ schedule }: RunRequest): string =>
+  scheduleText(schedule.map(({ at, fault }) => ({ at, fault })));
+
 export class ProcessReuse {
   /** The latest health check of each action that has passed in a process which had served before. */
   private readonly healthChecks = new Map<Action | undefined, RunSummary>();
   /** The jobs whose process has been seen to work since its last schedule. */
   private readonly workingJobs = new Set<Job>();
+  /** The schedules that have had a run, without the lengths of their jumps of the clock. */
+  private readonly triedSchedules = new Set<string>();
   private credit = INITIAL_CREDIT;
 
   async runWithReuse(
@@ -147,6 +153,7 @@ export class ProcessReuse {
     const isUsable =
       mayReuse && isWorking && !needsColdProcess(runRequest, root, this.healthChecks.get(action) ?? root);
     const reused = isUsable ? await this.runOnUsedProcess(job, runRequest, root, warnings) : undefined;
+    this.triedSchedules.add(textWithoutJumpLengths(runRequest));
     const run = reused ?? (await this.runOnNewProcess(job, runRequest, healthCheck, warnings));
     return run && { ...run, warnings: [...run.warnings, ...warnings] };
   }
@@ -160,6 +167,12 @@ export class ProcessReuse {
   ): Promise<RunSummary | undefined> {
     const run = await job.runReused(runRequest);
     if (run === undefined) return void this.credit--;
+    /**
+     * A used process may refuse the order before its fault, as when the stock is gone. The search repeats a schedule whose first run has missed a fault, but it
+     * does not see the further runs, such as those with a follow-up or a long outage.
+     */
+    const isFurtherRun = this.triedSchedules.has(textWithoutJumpLengths(runRequest));
+    if (isFurtherRun && hasPassedWithoutFault(run, runRequest.schedule)) return void this.credit--;
     /** A run without faults shows which points there are, and nothing confirms it later. */
     const isInDoubt =
       runRequest.schedule.length === 0 && (!hasPassed(run) || (await hasChancePoints(run, job, runRequest, root)));

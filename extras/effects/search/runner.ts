@@ -228,7 +228,7 @@ export class ScheduleRunner {
     const runForPurpose: RunOnce = async (runRequest) => {
       if (purpose === 'confirm')
         return isDeepStrictEqual(runRequest, failedRun?.runRequest) ? again : this.confirm(runRequest);
-      const run = await this.search(runRequest, purpose === 'reach' || runRequest.needsNewStart === true);
+      const run = await this.search(runRequest, purpose === 'reach');
       if (run !== undefined && run.broken.length > 0)
         this.failedRuns.set(scheduleText(runRequest.schedule), { runRequest, run });
       return run;
@@ -254,7 +254,7 @@ export class ScheduleRunner {
   private async confirm(runRequest: RunRequest, failed?: RunSummary): Promise<RunSummary | undefined> {
     const runExactly = (schedule: FaultSchedule) => this.runOnJob({ ...runRequest, schedule, grain: 'exact' }, true);
     const searched = hasJumpWithoutLength(runRequest.schedule)
-      ? (failed ?? (await this.search(runRequest)))
+      ? (failed ?? (await this.search(runRequest, true)))
       : undefined;
     const failingMs = hasPassed(searched) ? undefined : searched?.time?.jumpMs;
     if (failingMs === undefined) return runExactly(runRequest.schedule);

@@ -21,6 +21,14 @@ it('a call that an old process happens to make while a rival is prepared becomes
 
 it.each<readonly [string, object, number]>([
   ['the stock runs out', kiosk('sells-out', 'repeat'), 1],
+  ...['2', '3', '4'].map(
+    (STOCK) =>
+      [
+        `a stock of ${STOCK} is gone before a long outage`,
+        { ...kiosk('', 'down'), env: { STYLE: 'gives-up', STOCK } },
+        1,
+      ] as const,
+  ),
   ['an error stops it for good', kiosk('breaker', 'refused', 'error-before', 'reply-lost', 'error-after'), 1],
   ['only its first request fills a cache', kiosk('cold-cache', 'error-before', 'repeat'), 1],
   ['only its first requests race', kiosk('lazy-locks', 'overlap', 'repeat'), 1],

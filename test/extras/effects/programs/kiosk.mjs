@@ -17,6 +17,13 @@ const STYLES = {
   right: async (order) => answerTo(await charge(order)),
   // Wrong: a repeat pays again. It shows only while two more pieces are left.
   'sells-out': async (order) => (left-- > 0 ? answerTo(await charge(order, `${order}-${tries++}`)) : 400),
+  // Wrong: it gives up after 30 tries, and reports success. Only a long outage shows that, and its stock is soon gone.
+  async 'gives-up'(order) {
+    if (!paid.has(order) && paid.size === Number(process.env.STOCK)) return 400;
+    paid.add(order);
+    for (let attempt = 0; attempt < 30 && (await charge(order)).status !== 200;) attempt++;
+    return 200;
+  },
   // Wrong: a lost reply is called a refusal. After one error it refuses every order for good.
   async breaker(order) {
     if (isBroken) return 400;
