@@ -12,20 +12,27 @@ import { watchUncaughtErrors } from './uncaught-errors.ts';
 export default class FinishedFilesReporter implements Reporter {
   private readonly scope = currentScope();
   private readonly finished: FinishedFile[] = [];
+  private readonly running = new Set<string>();
   private readonly filesWithErrors = new Set<string>();
   private reportUncaughtErrors: () => void = () => {};
 
   onInit(vitest: Vitest): void {
     this.reportUncaughtErrors = watchUncaughtErrors(vitest, ({ VITEST_TEST_PATH: path }) => {
-      // An error that names no file may stem from any file that has run.
-      const suspects = typeof path === 'string' ? [relative('.', path)] : this.finished.map(({ file }) => file);
+      const suspects = typeof path === 'string' ? [relative('.', path)] : this.suspectsOfUnnamedError();
       for (const file of suspects) this.fail(file);
     });
+  }
+
+  /** Until a file has ended it counts as failed, so that an earlier pass does not outlive a run whose worker has died. */
+  onTestModuleQueued({ relativeModuleId: file }: TestModule): void {
+    this.running.add(file);
+    appendFinished({ ...this.scope, file, hasPassed: false, tests: 0, seconds: 0 });
   }
 
   onTestModuleEnd(module: TestModule): void {
     this.reportUncaughtErrors();
     const file = module.relativeModuleId;
+    this.running.delete(file);
     const askedFor = [...module.children.allTests()].filter(
       ({ tags }) => !this.scope.isKnownOnly || tags.includes(KNOWN_TAG),
     );
@@ -46,6 +53,11 @@ export default class FinishedFilesReporter implements Reporter {
 
   onTestRunEnd(): void {
     this.reportUncaughtErrors();
+  }
+
+  /** An error that names no file stems from one that is running. If none is, any file may have left it. */
+  private suspectsOfUnnamedError(): readonly string[] {
+    return this.running.size > 0 ? [...this.running] : this.finished.map(({ file }) => file);
   }
 
   /** Marks a file as failed by an uncaught error. If the file has ended already, a new line in the list outranks its earlier one. */

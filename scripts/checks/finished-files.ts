@@ -19,7 +19,7 @@ export interface RunScope {
 export interface FinishedFile extends RunScope {
   /** The path from the root of the repository. */
   readonly file: string;
-  /** False also if a test was skipped, or if the file has left an uncaught error. */
+  /** False also if a test was skipped, if the file has left an uncaught error, or if it has only begun. */
   readonly hasPassed: boolean;
   readonly tests: number;
   /** The duration includes the file's imports and hooks. */

@@ -85,6 +85,8 @@ const passedIn = (tallies: readonly Tally[]): number => tallies.reduce((sum, { p
 const notPassedIn = (tallies: readonly Tally[]): number =>
   tallies.flatMap(({ failures, skipped }) => [...failures, ...skipped]).length;
 
+const hasNoTests = (tallies: readonly Tally[]): boolean => passedIn(tallies) + notPassedIn(tallies) === 0;
+
 const failureIn = (row: string, failure: string): Tally => ({ row, passed: 0, failures: [failure], skipped: [] });
 
 /** A step that runs no vitest counts as one test. */
@@ -93,9 +95,8 @@ function stepIn(line: string): CiStep {
   const files = filesReportedIn(report).map((file) => ({ ...file, name: relative('.', file.name) }));
   const tallies = files.map((file) => tallyOfFile(file, row));
   const hasFailedTests = tallies.some(({ failures }) => failures.length > 0);
-  const hasNoTests = passedIn(tallies) + notPassedIn(tallies) === 0;
 
-  if (report !== '' && hasNoTests) tallies.push(failureIn(row, `${title}: no test ran`));
+  if (report !== '' && hasNoTests(tallies)) tallies.push(failureIn(row, `${title}: no test ran`));
   else if (exitCode !== '0' && !hasFailedTests) tallies.push(failureIn(row, `${title}: exit code ${exitCode}`));
   else if (report === '') tallies.push({ row, passed: 1, failures: [], skipped: [] });
   return { row, began: Number(began), ended: Number(ended), files, tallies };
@@ -123,7 +124,9 @@ const steps = readFileSync(stepsFile, 'utf8').split('\n').filter(Boolean).map(st
 const files = steps.flatMap((step) => step.files);
 const reported = new Set(files.map(({ name }) => name));
 const unreported = lanes.flatMap((lane) => talliesOfUnreportedFiles(lane, reported));
-const tallies = [...steps.flatMap((step) => step.tallies), ...unreported];
+const counted = [...steps.flatMap((step) => step.tallies), ...unreported];
+const emptyLanes = lanes.filter((lane) => hasNoTests(counted.filter(({ row }) => row === lane)));
+const tallies = [...counted, ...emptyLanes.map((lane) => failureIn(lane, `the lane ${lane}: no test ran`))];
 const failures = tallies.flatMap((tally) => tally.failures);
 const skipped = tallies.flatMap((tally) => tally.skipped);
 const hasTestFiles = files.length > 0 || passedIn(unreported) > 0;
@@ -137,8 +140,8 @@ function secondsOfRow(row: string): number {
   return Math.round(shareOfRun(filesOfLane.map((file) => [file.name, secondsOf(file)])));
 }
 
-function cellsOf(name: string, counted: readonly Tally[], seconds: number): readonly (string | number)[] {
-  return [name, passedIn(counted) + notPassedIn(counted), notPassedIn(counted), `${seconds} s`];
+function cellsOf(name: string, ofRow: readonly Tally[], seconds: number): readonly (string | number)[] {
+  return [name, passedIn(ofRow) + notPassedIn(ofRow), notPassedIn(ofRow), `${seconds} s`];
 }
 
 const slowest = files.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, SLOWEST_SHOWN);

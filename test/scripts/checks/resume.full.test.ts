@@ -92,11 +92,31 @@ test('after a change every file runs again, and the file that has failed comes f
 test.each([
   ['is skipped', 'context.skip();'],
   ['leaves an uncaught error', `Promise.reject(new Error('lost')); await new Promise((go) => setImmediate(go));`],
+  [
+    'rejects with a text, which names no file',
+    `Promise.reject('lost'); await new Promise((go) => setTimeout(go, 50));`,
+  ],
   ['ends its worker', `process.kill(process.pid, 'SIGKILL');`],
 ])('a file whose test %s has not passed', async (_, body) => {
   const { full } = repositoryWith(body);
-  expect(await full('two')).toMatchObject({ status: 1, ran: 'b' });
-  expect(await full('--resume', 'two')).toMatchObject({ status: 1, ran: 'b' });
+  expect(await full()).toMatchObject({ status: 1, ran: 'a b' });
+  expect(await full('--resume')).toMatchObject({ status: 1, ran: 'b' });
+});
+
+test('an earlier pass does not count once the file has ended its worker', async () => {
+  const { full, mend } = repositoryWith(`if (!isBroken) process.kill(process.pid, 'SIGKILL');`);
+  expect(await full()).toMatchObject({ status: 0 });
+  mend();
+  expect(await full()).toMatchObject({ status: 1 });
+  expect(await full('--resume')).toMatchObject({ status: 1, ran: 'b' });
+});
+
+test('a lane without a known fault fails under --known', async () => {
+  const { full } = repositoryWith('');
+  expect(await full('--known')).toMatchObject({
+    status: 1,
+    output: expect.stringContaining('the lane two: no test ran'),
+  });
 });
 
 test('a file that has passed under --known has not passed as a whole', async () => {
