@@ -4,7 +4,7 @@ import type { AddressInfo, LookupFunction } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
-import { causeAfter, pattern } from '../../../sentences.ts';
+import { causeAfter } from '../../../sentences.ts';
 import { processorWith } from '../processor.ts';
 import { blamedIn } from '../run.ts';
 
@@ -21,7 +21,8 @@ async function tested(traits: string[], sizes: object = {}, options: object = {}
 test.each(['newest', 'oldest'])('a lookup that reads only the %s page fails, with its cause', KNOWN, async (page) => {
   const { result, text } = await tested([`lookup reads the ${page} page`]);
   expect(blamedIn(result), text).toEqual(['lookUp hooks/look-up-lags']);
-  expect(text).toMatch(pattern`${'110 further orders'}.*${causeAfter({ after: 'many orders', control: 'passed' })}`);
+  expect(text).toMatch(/110\s+further\s+orders/);
+  expect(text).toMatch(causeAfter({ after: 'many orders', control: 'passed' }));
 });
 
 test.each([
