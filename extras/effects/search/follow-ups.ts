@@ -12,13 +12,14 @@ import { distinctRemarks } from '../../../properties/results/remarks/index.ts';
 import type { ClientVariant } from '../drivers/run-options.ts';
 import type { RunOnce } from './gap-search.ts';
 import type { RunRequest } from './job.ts';
-import { hasPassed, hasPassedWithoutFault, type RunSummary } from './run.ts';
+import { missedScheduledFault } from './levels.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 
 /** Returns the first run that does not pass. If all pass, it returns the plain run, from whose points longer schedules grow. */
 export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce): Promise<RunSummary | undefined> {
   const { schedule } = runRequest;
   const plain = await runOnce(runRequest);
-  if (plain === undefined || !hasPassed(plain) || hasPassedWithoutFault(plain, schedule)) return plain;
+  if (plain === undefined || !hasPassed(plain) || missedScheduledFault({ schedule, run: plain })) return plain;
 
   const variants = new Map<ClientVariant, RunSummary>();
   for (const variant of plain.variants ?? []) {
@@ -32,7 +33,7 @@ export async function runWithFollowUps(runRequest: RunRequest, runOnce: RunOnce)
   /** A client that asks again may learn the outcome, so its run replaces the `first` one, unless it has missed the fault. */
   async function askAgainLater(request: RunRequest, first: RunSummary): Promise<RunSummary | undefined> {
     const patient = await runOnce({ ...request, retriesAfterLongPauses: true });
-    return patient !== undefined && hasPassedWithoutFault(patient, schedule) ? first : patient;
+    return patient !== undefined && missedScheduledFault({ schedule, run: patient }) ? first : patient;
   }
   const isPatient = plain.mayAskLater === true;
   const answered = isPatient ? await askAgainLater(runRequest, plain) : plain;

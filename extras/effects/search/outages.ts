@@ -7,7 +7,8 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { longOutageOf, usualOutageOf } from '../file/outages.ts';
 import type { RunOnce } from './gap-search.ts';
 import type { RunRequest } from './job.ts';
-import { hasPassedWithoutFault, type RunSummary } from './run.ts';
+import { missedScheduledFault } from './levels.ts';
+import type { RunSummary } from './run.ts';
 
 /**
  * Runs the schedule, and runs it again with the long outage if that is called for. The replay of a stored failure also goes through
@@ -22,7 +23,12 @@ export async function runWithLongOutageIfNeeded(
   if (usual === undefined || !needsLongOutage(usual, runRequest, spec)) return usual;
 
   const long = await runOnce({ ...runRequest, isOutageLong: true });
-  if (long === undefined || long.unjudged !== null || hasPassedWithoutFault(long, runRequest.schedule)) return usual;
+  if (
+    long === undefined ||
+    long.unjudged !== null ||
+    missedScheduledFault({ schedule: runRequest.schedule, run: long })
+  )
+    return usual;
   /**
    * The limits on time and calls are meant for the usual outage, so a program that reaches one in the long outage is not
    * blamed.

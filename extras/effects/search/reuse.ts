@@ -15,7 +15,8 @@ import type { TraceRow } from '../advice/rows.ts';
 import { edgeAt, parsePoint, pointIdWithoutNumber } from '../history/points.ts';
 import { violatesEffectWorks } from './gap-search.ts';
 import type { Job, RunRequest } from './job.ts';
-import { hasPassed, hasPassedWithoutFault, type RunSummary } from './run.ts';
+import { missedScheduledFault } from './levels.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 import { remarkOnSingleFailure } from './unconfirmed.ts';
 
 /** Each successful reuse earns one credit, and each wasted attempt costs one. Reuse is given up when the credit is used up. */
@@ -172,7 +173,7 @@ export class ProcessReuse {
      * does not see the further runs, such as those with a follow-up or a long outage.
      */
     const isFurtherRun = this.triedSchedules.has(textWithoutJumpLengths(runRequest));
-    if (isFurtherRun && hasPassedWithoutFault(run, runRequest.schedule)) return void this.credit--;
+    if (isFurtherRun && missedScheduledFault({ schedule: runRequest.schedule, run })) return void this.credit--;
     /** A run without faults shows which points there are, and nothing confirms it later. */
     const isInDoubt =
       runRequest.schedule.length === 0 && (!hasPassed(run) || (await hasChancePoints(run, job, runRequest, root)));

@@ -183,7 +183,3 @@ export const hasPassed = (run: RunSummary | undefined): boolean => run?.broken.l
 /** A transaction of SQLite was one of its fault points. */
 export const hasSqliteFaultPoint = ({ points }: RunSummary): boolean =>
   points.some(({ id }) => isAtSqliteTransaction(id));
-
-/** Whether the run has passed without coming to the point of one of its faults. Such a run shows nothing. */
-export const hasPassedWithoutFault = (run: RunSummary, schedule: readonly unknown[]): boolean =>
-  hasPassed(run) && run.struck.length < schedule.length;
