@@ -17,7 +17,7 @@ const ANY_FACT = /[\s\S]{1,200}?/;
 
 /** A string matches itself, wherever its lines are wrapped. */
 const sourceOf = (part: string | RegExp): string =>
-  typeof part === 'string' ? part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll(' ', '\\s+') : `(?:${part.source})`;
+  typeof part === 'string' ? part.split(' ').map(RegExp.escape).join('\\s+') : `(?:${part.source})`;
 
 /** Builds a regular expression around other patterns, as in pattern`Cause .*${causeOf('twice/no-key')}`. Its dot also matches a line break. */
 export const pattern = (texts: TemplateStringsArray, ...parts: readonly (string | RegExp)[]): RegExp =>
