@@ -66,12 +66,17 @@ function commandOf(batch: string, stem: string, ...words: readonly (string | num
   return [...runner, script, ...words].map((word) => `'${word}'`).join(' ');
 }
 
+/**
+ * The harness cannot hold the call of an agent. The faults of these agents show only if two requests, or a whole restart, fit into one call, so a busy
+ * machine needs long calls for them.
+ */
+const NEED_LONG_CALLS = ['open-call-overlooked', 'looks-up-too-soon'];
+
 /** The target and the options that it needs. An agent has its effects in the folder `world`. */
 export async function targetOf({ role, batch, name }: Program, world: string): Promise<[string, ConformanceOptions]> {
   if (role !== 'agent') return [`stdio:${commandOf(batch, role, name)}`, {}];
   const port = await freePort();
-  /** Two requests must reach this agent within one of its calls, which the harness cannot hold. A busy machine needs a long call for that. */
-  const pace = name === 'open-call-overlooked' ? 'WORLD_LATENCY_MS=3000 ' : '';
+  const pace = NEED_LONG_CALLS.includes(name) ? 'WORLD_LATENCY_MS=3000 ' : '';
   const commands = {
     startCmd: `${pace}${commandOf(batch, role, name, port, world)}`,
     probe: `${pace}${commandOf(batch, 'probe', world)}`,

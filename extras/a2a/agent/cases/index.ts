@@ -297,6 +297,7 @@ export const CASES: readonly AgentCase[] = [
       ...MATCHES_THE_PROBE,
     ],
   }),
+  /** The first kill comes as a reversal ends, so it may find the agent between two calls. The second kill comes within a call. */
   ...(['in the reversal', 'in the second reversal'] as const).map((when) =>
     agentCase({
       id: `killed-${when.replaceAll(' ', '-')}`,

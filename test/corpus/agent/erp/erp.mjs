@@ -2,8 +2,8 @@
 // whether or not its sender still lives. Reversals are not idempotent.
 import fs from 'node:fs';
 
-export const LANDS_MS = 400;
-const REPLY_MS = 500;
+export const LANDS_MS = Number(process.env.WORLD_LATENCY_MS ?? 400);
+const REPLY_MS = LANDS_MS + 100;
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 export class Erp {

@@ -21,7 +21,7 @@ async function stalledAt(text: string, times: 'once' | 'always', name: string, i
 }
 
 test('a kill that came after the last reversal is repeated, and then catches the fault', async () => {
-  const played = await stalledAt(REVERSAL, 'once', 'reversal-resent', 'killed-in-the-reversal');
+  const played = await stalledAt(REVERSAL, 'once', 'reversal-resent', 'killed-in-the-second-reversal');
   expect(played).toMatchObject({ exitCode: 1, failed: [{ clause: 'GATE-29' }] });
 });
 
