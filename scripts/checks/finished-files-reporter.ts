@@ -2,12 +2,14 @@
  * A reporter of vitest that adds each test file to the list of `finished-files.ts` as soon as the file has ended. `.ci/full` uses it, so that a killed
  * run can be resumed. With `isKnownOnly` (`.ci/full --known`), only the tests with the tag `known` count.
  */
-import { relative } from 'node:path';
-import type { Reporter, TestModule, Vitest } from 'vitest/node';
+import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
 import { appendFinished, currentScope, type FinishedFile } from './finished-files.ts';
 import { KNOWN_TAG } from './known.ts';
 import { print } from './table.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
+
+/** Vitest's types for an error that a test has left uncaught. Any other error is the pool's own, such as the death of a worker. */
+const LEFT_BY_A_TEST: readonly unknown[] = ['Uncaught Exception', 'Unhandled Rejection'];
 
 export default class FinishedFilesReporter implements Reporter {
   private readonly scope = currentScope();
@@ -17,9 +19,8 @@ export default class FinishedFilesReporter implements Reporter {
   private reportUncaughtErrors: () => void = () => {};
 
   onInit(vitest: Vitest): void {
-    this.reportUncaughtErrors = watchUncaughtErrors(vitest, ({ VITEST_TEST_PATH: path }) => {
-      const suspects = typeof path === 'string' ? [relative('.', path)] : this.suspectsOfUnnamedError();
-      for (const file of suspects) this.fail(file);
+    this.reportUncaughtErrors = watchUncaughtErrors(vitest, (error) => {
+      for (const file of this.suspectsOf(error)) this.fail(file);
     });
   }
 
@@ -55,9 +56,11 @@ export default class FinishedFilesReporter implements Reporter {
     this.reportUncaughtErrors();
   }
 
-  /** An error that names no file stems from one that is running. If none is, any file may have left it. */
-  private suspectsOfUnnamedError(): readonly string[] {
-    return this.running.size > 0 ? [...this.running] : this.finished.map(({ file }) => file);
+  /** A worker runs one file after another, so a timer of a file that has ended may throw in a later one, which vitest then names. */
+  private suspectsOf({ type }: SerializedError): readonly string[] {
+    const mayStemFromEarlierFile = LEFT_BY_A_TEST.includes(type) || this.running.size === 0;
+    const earlier = mayStemFromEarlierFile ? this.finished.map(({ file }) => file) : [];
+    return [...earlier, ...this.running];
   }
 
   /** Marks a file as failed by an uncaught error. If the file has ended already, a new line in the list outranks its earlier one. */

@@ -28,7 +28,7 @@ import { KNOWN } from '../known.ts';
   });`;
 
 /** The lane `one` has the file `a`, and the lane `two` has the file `b` with this body. By its seconds, `a` is the longer one. */
-function repositoryWith(body: string) {
+function repositoryWith(body: string, bodyOfA = '') {
   const folder = mkdtempDisposableSync(join(tmpdir(), 'finality-resume-'));
   onTestFinished(folder.remove);
   const at = (path: string) => join(folder.path, path);
@@ -44,10 +44,10 @@ function repositoryWith(body: string) {
     }),
     'package.json': '{ "type": "module" }',
     'vitest.config.js': `import { LongestFirst as sequencer } from './scripts/checks/longest-first.ts';
-      export default { cacheDir: 'ignored', test: { maxWorkers: 1, sequence: { sequencer }, tags: [{ name: 'known' }] } };`,
+      export default { cacheDir: 'ignored', test: { maxWorkers: 1, isolate: false, sequence: { sequencer }, tags: [{ name: 'known' }] } };`,
     'test/seconds.json': '{ "test/one/a.test.ts": 2, "test/two/b.test.ts": 1 }',
     'ignored/broken': '',
-    'test/one/a.test.ts': `${testFile('a', '', 'KNOWN')} test('not known', () => {});`,
+    'test/one/a.test.ts': `${testFile('a', bodyOfA, 'KNOWN')} test('not known', () => {});`,
     'test/two/b.test.ts': testFile('b', body),
   };
   for (const [path, contents] of Object.entries(files)) {
@@ -91,16 +91,24 @@ test('after a change every file runs again, and the file that has failed comes f
 
 test.each([
   ['is skipped', 'context.skip();'],
-  ['leaves an uncaught error', `Promise.reject(new Error('lost')); await new Promise((go) => setImmediate(go));`],
-  [
-    'rejects with a text, which names no file',
-    `Promise.reject('lost'); await new Promise((go) => setTimeout(go, 50));`,
-  ],
   ['ends its worker', `process.kill(process.pid, 'SIGKILL');`],
 ])('a file whose test %s has not passed', async (_, body) => {
   const { full } = repositoryWith(body);
   expect(await full()).toMatchObject({ status: 1, ran: 'a b' });
   expect(await full('--resume')).toMatchObject({ status: 1, ran: 'b' });
+});
+
+test.each([
+  ['an error', `throw new Error('lost')`],
+  ['a rejection', `Promise.reject(new Error('lost'))`],
+  ['a rejection with a text', `Promise.reject('lost')`],
+])('%s that one file leaves uncaught in the next one fails the resumed run too', async (_, failure) => {
+  const { full } = repositoryWith(
+    'globalThis.wakeA?.(); await new Promise((go) => setTimeout(go, 50));',
+    `globalThis.wakeA = () => setImmediate(() => { ${failure}; });`,
+  );
+  expect(await full()).toMatchObject({ status: 1, ran: 'a b' });
+  expect(await full('--resume')).toMatchObject({ status: 1, ran: 'a b' });
 });
 
 test('an earlier pass does not count once the file has ended its worker', async () => {
