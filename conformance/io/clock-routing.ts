@@ -3,6 +3,7 @@
  * or hooks share one process, so the globals cannot simply be replaced by one fake clock.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
+import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
@@ -83,6 +84,8 @@ export function installClockRouters(): () => void {
   route(process, 'hrtime', (clock) => clock.hrtime);
   route(process.hrtime, 'bigint', (clock) => Reflect.get(clock.hrtime, 'bigint'));
   for (const [owner, name, fakeOn] of rareTimeFunctions(ofPerformance)) route(owner, name, fakeOn);
+  /** The package graceful-fs, which Jest and Playwright load, replaces these two functions by ones that read the clock. The user's code has not asked for that. */
+  for (const name of ['close', 'closeSync']) route(fs, name, (_clock, real) => onRealClock(real));
   routeDate();
   routeFormatOfDates();
   syncBuiltinESMExports();
@@ -117,6 +120,14 @@ function route(owner: object, name: string, fakeOn: (clock: RoutedClock, real: M
     },
   });
   replace(owner, name, router);
+}
+
+/** Makes the function run on the real clock. Its callbacks stay on the clock of its caller. */
+function onRealClock(real: Method): Method {
+  return (...args) => {
+    const bound = args.map((each) => (typeof each === 'function' ? AsyncLocalStorage.bind(each as Method) : each));
+    return runOnClock(undefined, () => real(...bound));
+  };
 }
 
 /** `new Date()` and `Date()` do not call `Date.now`. */

@@ -174,6 +174,12 @@ describe('a sink that is a function', () => {
     expect(await testedWith({ onReserve })).toEqual(warned(`${why}.*module:FILE`));
   });
 
+  test('passes beside a package whose replacement of closeSync reads the clock', async () => {
+    await import('playwright-core');
+    const result = await testedWith({});
+    expect(result.exitCode, result.text).toBe(0);
+  });
+
   test('is judged alike under fake timers', async () => {
     vi.useFakeTimers({ shouldAdvanceTime: true });
     onTestFinished(() => void vi.useRealTimers());
