@@ -4,12 +4,12 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { installClockRouters, runOnClock } from '../../../conformance/io/clock-routing.ts';
 
 test('a replacement of fs.close reads the real clock, and the callback reads that of the caller', async () => {
-  const readings = [];
+  const readings: number[] = [];
   const { close } = fs;
   const replacement = vi.spyOn(fs, 'close').mockImplementation((file, callback) =>
     close(file, (error) => {
       readings.push(Date.now());
-      callback(error);
+      callback?.(error);
     }),
   );
   const unroute = installClockRouters();
