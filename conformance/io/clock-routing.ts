@@ -84,7 +84,7 @@ export function installClockRouters(): () => void {
   route(process, 'hrtime', (clock) => clock.hrtime);
   route(process.hrtime, 'bigint', (clock) => Reflect.get(clock.hrtime, 'bigint'));
   for (const [owner, name, fakeOn] of rareTimeFunctions(ofPerformance)) route(owner, name, fakeOn);
-  /** The package graceful-fs, which Jest and Playwright load, replaces these two functions by ones that read the clock. The user's code has not asked for that. */
+  /** The package graceful-fs, which Playwright loads, replaces these two functions by ones that read the clock. The user's code has not asked for that. */
   for (const name of ['close', 'closeSync']) route(fs, name, (_clock, real) => onRealClock(real));
   routeDate();
   routeFormatOfDates();
