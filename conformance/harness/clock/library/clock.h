@@ -18,7 +18,7 @@
  * - timers: `alarm`, `ualarm`, `setitimer`, `timer_settime`, `timerfd_settime`.
  *
  * For its own bookkeeping it also replaces `setsockopt`, `timer_create`, `timer_delete`, the functions that signal a condition,
- * and those that start a program. Its `socket` turns off Nagle's algorithm.
+ * and those that start a program. Its `socket` turns off Nagle's algorithm, and its `open` supplies one file (abseil.c).
  */
 #pragma once
 #undef _FORTIFY_SOURCE

@@ -11,6 +11,7 @@ import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { runConformance } from '../../../../index.ts';
 import { folder } from '../../../bin/folder.ts';
 import { installed } from '../../../installed.ts';
+import { KNOWN } from '../../../known.ts';
 
 const { path, written, remove } = folder();
 afterAll(remove);
@@ -66,4 +67,26 @@ test("the periodic work of Valkey does not run by the processor's counter", asyn
   await pass(16);
   expect(ask('INFO', 'server')).not.toContain('TSC');
   expect(ask('INFO', 'stats')).toContain('expired_keys:1');
+});
+
+/** Node calls this function of Abseil when one of its locks is first contended. Left alone, the function sleeps up to eight times. */
+const MEASURES_COUNTER = `
+const { dlopen } = require('node:ffi');
+const { functions } = dlopen(null, { _ZN4absl13base_internal19NominalCPUFrequencyEv: { arguments: [], return: 'f64' } });
+const [rateOfCounter] = Object.values(functions);
+const [, , output, delayMs] = process.argv;
+setTimeout(() => require('node:fs').writeFileSync(output, String(rateOfCounter())), Number(delayMs));
+console.log('waits');`;
+
+test.runIf(process.arch === 'x64')("Node is not at rest while it measures the processor's counter", KNOWN, async () => {
+  const program = written('counter.cjs', MEASURES_COUNTER);
+  const rateIn = (name: string) => Number(readFileSync(join(path, name), 'utf8'));
+  const { child, pass } = onClock(`'${process.execPath}' '${program}' on-clock ${15 * MINUTE}`);
+  await once(child.stdout, 'data');
+  await pass(16);
+  const rate = rateIn('on-clock');
+  /** A slow harness may miss the sleeps. But only a rate that was read, and not measured over sleeps, is a whole number of kHz. */
+  expect(rate % 1_000).toBe(0);
+  execFileSync(process.execPath, [program, 'off-clock', '0'], { cwd: path, stdio: 'ignore' });
+  expect(rate / rateIn('off-clock')).toBeCloseTo(1, 1);
 });
