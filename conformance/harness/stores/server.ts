@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
-import { realProcess } from '../../io/real-process.ts';
+import { stopAtExit } from '../../io/launch/stop-at-exit.ts';
 import { isObject } from '../../io/values.ts';
 import type { DatabaseKind, WrittenDatabase } from '../effects-file/flow-schema.ts';
 import type { DatabaseAccount, Engine, HarnessConnection, ServerWorkspace } from './engine.ts';
@@ -143,10 +143,7 @@ export class DatabaseServer {
   async endWithProcess(): Promise<void> {
     await this.account();
     (await this.opened)?.admin.unref();
-    for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
-      each.detach();
-      realProcess.once('exit', () => each.exit ?? each.signal(this.engine.stopSignal));
-    }
+    for (const each of this.processes) stopAtExit(each, this.engine.stopSignal);
   }
 
   /** The databases that the setup has created so far. On the user's server it may create none. */

@@ -13,7 +13,7 @@ import { startRedis } from '../../../harness/stores/redis-server.ts';
 import { isListening, remoteHostOf, type TcpAddress } from '../../../io/address.ts';
 import { freePort } from '../../../io/free-port.ts';
 import type { Process } from '../../../io/launch/process.ts';
-import { realProcess } from '../../../io/real-process.ts';
+import { stopAtExit } from '../../../io/launch/stop-at-exit.ts';
 import { ServerSite } from '../server-site.ts';
 import { StartedStores } from '../started-stores.ts';
 import { cachedOrCreate, type StoreRequest, type StoreSource } from '../store.ts';
@@ -87,10 +87,7 @@ async function startRedisOfTests(setUp: StoreRequest['setUp']): Promise<RelayedS
   try {
     const redis = await redisAt(site, processes);
     await setUp(redis.directUrl);
-    for (const each of processes) {
-      each.detach();
-      realProcess.once('exit', () => each.exit ?? each.signal('SIGKILL'));
-    }
+    for (const each of processes) stopAtExit(each, 'SIGKILL');
     return redis;
   } catch (error) {
     site.end();
