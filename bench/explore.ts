@@ -16,8 +16,8 @@ import { fischer } from '../examples/systems/fischer.ts';
 import { LARGE_LEVEL, PLAIN_SEARCH } from '../sims/model-checker/search/options.ts';
 import { explore } from '../sims/model-checker/search/search.ts';
 import { StateSpace } from '../sims/model-checker/successors/state-space.ts';
-import { verified } from '../test/extras/own-models/engine/fixture.ts';
-import { paxosTwin, type Twin, twoPhaseTwin } from '../test/extras/own-models/engine/models/index.ts';
+import { verified } from '../test/sims/generic/fixture.ts';
+import { paxosTwin, type Twin, twoPhaseTwin } from '../test/sims/generic/models/index.ts';
 import { m1 } from '../test/sims/model-checker/models/m1.ts';
 import { type SpinCount, spinOn } from '../test/sims/model-checker/models/spin.ts';
 

@@ -68,7 +68,6 @@ export const layerOf = (path: string): string => innermostOf(Object.keys(ARROWS)
 export const MACHINE_FOLDERS: readonly string[] = [
   'model',
   'extras/sagas/model',
-  'extras/own-models/system',
   'extras/own-models/protocol/model',
   'conformance/hooks/order',
 ];
@@ -103,7 +102,7 @@ export const isPure = (path: string): boolean =>
 
 const RUNNING = ['sims/system.ts', 'sims/run'];
 const SEARCHING = [...RUNNING, 'sims/model-checker'];
-const GENERIC_ENGINE = 'extras/own-models/engine';
+const GENERIC_ENGINE = 'sims/generic';
 
 /**
  * The engines and the systems that they run, each with those that it may import besides itself. A system is its own folder and its line in
@@ -121,7 +120,7 @@ export const ARROWS_OF_ENGINES: Readonly<Record<string, readonly string[]>> = {
   'sims/systems/composite': [...SEARCHING, 'sims/composite', 'sims/simulator', 'sims/prover'],
   'sims/systems/delegation': [...SEARCHING, 'sims/simulator', 'sims/prover'],
   [GENERIC_ENGINE]: SEARCHING,
-  'extras/own-models/drafts-with-roles': [
+  'sims/systems/open-composite': [
     ...SEARCHING,
     'sims/composite',
     'sims/prover',

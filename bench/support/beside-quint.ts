@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { twoPhase } from '../../examples/systems/two-phase.ts';
-import { GENERIC_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
+import { GENERIC_SCENARIOS } from '../../sims/generic/scenario.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
-import { systemOf } from '../../test/extras/own-models/engine/fixture.ts';
+import { systemOf } from '../../test/sims/generic/fixture.ts';
 import { secondsOfTimes } from '../../test/sims/model-checker/models/spin.ts';
 
 const QUINT = '@informalsystems/quint@0.35.0';

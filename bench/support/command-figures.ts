@@ -57,7 +57,7 @@ export function proofFigures(runs: number, median: (all: readonly number[]) => n
 
 /** `release`: a built checkout to compare with. */
 export function ewdFigures(runs: number, median: (all: readonly number[]) => number, release?: string): object {
-  const line = `verify ${resolve('test/extras/own-models/engine/models/ewd840.mjs')}`;
+  const line = `verify ${resolve('test/sims/generic/models/ewd840.mjs')}`;
   const rounds = Array.from({ length: runs }, () => ({
     ours: measured(line).seconds,
     theirs: release === undefined ? Number.NaN : measured(line, resolve(release, 'dist/bin/finality.js')).seconds,

@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { folder } from '../../test/bin/folder.ts';
 import { COMMAND } from '../../test/command.ts';
-import { paxosTwin, twoPhaseTwin } from '../../test/extras/own-models/engine/models/index.ts';
+import { paxosTwin, twoPhaseTwin } from '../../test/sims/generic/models/index.ts';
 import { measured, type Usage } from './command-figures.ts';
 
 type Median = (all: readonly number[]) => number;

@@ -1,5 +1,5 @@
 /**
- * The interface between a system and the generic engine (`extras/own-models/engine/`), which simulates and model-checks
+ * The interface between a system and the generic engine (`sims/generic/`), which simulates and model-checks
  * it. Start at `Model`: parties that react to events, a network, events that happen by themselves, and properties. What
  * a user writes with `defineSystem` or `defineProtocol`, or as a draft with roles of its own, is translated to this.
  */

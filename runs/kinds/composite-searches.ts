@@ -39,6 +39,9 @@ import {
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import { draftForProof, provableWithRoles } from '../../sims/systems/open-composite/provable.ts';
+import { verifyingGenericDraft } from '../../sims/systems/open-composite/verification.ts';
+import { writtenHandlersOf } from '../authors/comparison/generic/written-handlers.ts';
 import type { StopAndProgressCallbacks } from '../authors/judge/plan.ts';
 import { type CompositeChange, verificationOfComposite } from '../authors/verification/composite.ts';
 import { verifyWithEnginePlan } from '../authors/verification/one-engine.ts';
@@ -54,8 +57,9 @@ import { type ResolvedInputs, refuseOptionsWithoutEffect } from '../library/give
 import type { ProveOptions } from '../library/prove-options.ts';
 import { mostGraphStatesOf, ORDERS, VERIFY_DEFAULTS, type VerifySettings } from '../library/verify-options.ts';
 import { notice, withoutNotices } from '../notices.ts';
+import { someSucceedsWithinTimeout } from './bounded-tries.ts';
+import { genericReplayModel } from './generic-replay.ts';
 import {
-  type GenericSearches,
   isOfGenericEngine,
   type PathReplayModel,
   type PreparedProof,
@@ -64,28 +68,24 @@ import {
   type Searches,
 } from './searches.ts';
 
-type LoadGeneric = () => Promise<GenericSearches>;
-
-export const compositeSearches = (generic: LoadGeneric): Searches => ({
+export const COMPOSITE_SEARCHES: Searches = {
   verifier(_asked, options) {
     refuseOptionsWithoutEffect(options, 'a composite', (option) => option === 'deadlock');
     const reported = (verified: VerificationOutput): VerificationOutput => {
       if (verified.withoutEffect !== undefined) notice(`note: ${verified.withoutEffect}`);
       return verified;
     };
-    return async (settings, limits) => {
+    return (settings, limits) => {
       const mostGraphStates = mostGraphStatesOf(options, limits.mostStates);
       return {
-        ...(await compositeSearch(settings, { ...limits, mostGraphStates }, generic, options.allow !== undefined)),
+        ...compositeSearch(settings, { ...limits, mostGraphStates }, options.allow !== undefined),
         reported,
       };
     };
   },
-  proof: (asked, options) => compositeProof(asked, options, generic),
-  replayModelOf: async (saved, system) =>
-    isOfGenericEngine(saved) ? (await generic()).replayModelOf(saved, system) : compositeWalkable(saved, system),
-  genericComparison: async () => (await generic()).comparison,
-});
+  proof: compositeProof,
+  replayModelOf: (saved, system) => (isOfGenericEngine(saved) ? genericReplayModel : compositeWalkable)(saved, system),
+};
 
 /** The draft that this one changes, and the unusual faults that the change handles. Undefined if no transition differs. */
 function changeFromBaseline(draft: Draft): { readonly baseline: Draft; readonly focus: readonly string[] } | undefined {
@@ -100,12 +100,11 @@ function changeFromBaseline(draft: Draft): { readonly baseline: Draft; readonly 
 const missingFaultsIn = (draft: Draft, sets: readonly CompositeBounds[]) => (transition: OutlineChange) =>
   faultsOfTransition(draft, transition).filter((fault) => !sets.flatMap(allowedFaultNames).includes(fault));
 
-async function compositeSearch(
+function compositeSearch(
   options: VerifySettings,
   { mostStates, mostBytes, mostGraphStates }: SearchSizeLimits & { readonly mostGraphStates: number },
-  generic: LoadGeneric,
   hasChosenFaults: boolean,
-): Promise<PreparedVerification> {
+): PreparedVerification {
   refuseUnknownFaults(options.allow);
   const asked = draftFrom(options.draft, options.inline.definition);
   const isOpen = asked.written?.isOpen === true;
@@ -146,14 +145,20 @@ async function compositeSearch(
   if (draft.open === undefined) return { plan, test, model, unchecked, file, verify: specialised };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
-  const { verifying, comparison } = await generic();
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
   async function verify(control: StopAndProgressCallbacks): Promise<VerificationOutput> {
     const found = isOpen ? undefined : await specialised(control);
-    const search = (each: Draft) => verifying(each, act, bounds, { ...settings, oneKindAtATime }, found);
+    const search = (each: Draft) =>
+      verifyingGenericDraft(
+        each,
+        act,
+        bounds,
+        { ...settings, oneKindAtATime, madeUpTries: someSucceedsWithinTimeout },
+        found,
+      );
     const properties = [...PROPERTIES, ...Object.keys(draft.open?.properties ?? {}).map((id) => ({ id }))];
     // Otherwise the specialised engines have tracked the written transitions.
-    const ofRoles = isOpen ? { ...change, written: comparison.written(draft) } : undefined;
+    const ofRoles = isOpen ? { ...change, written: writtenHandlersOf(draft) } : undefined;
     return verifyWithEnginePlan(draft, { properties, search, change: ofRoles }, control);
   }
   return { plan, test, model, unchecked, file, verify };
@@ -181,11 +186,7 @@ function closureFrom({ liveness, closure, without }: VerifySettings, composites:
   return { kind: 'within the bounds', fairness };
 }
 
-async function compositeProof(
-  { file, draft: name, inline }: ResolvedInputs,
-  options: ProveOptions,
-  loadGeneric: LoadGeneric,
-): Promise<PreparedProof> {
+function compositeProof({ file, draft: name, inline }: ResolvedInputs, options: ProveOptions): PreparedProof {
   const read = draftFrom(name, inline.definition);
   const { act, draft } =
     options.document === undefined
@@ -205,10 +206,10 @@ async function compositeProof(
     return logAccess === undefined ? withSplitAccessIfNeeded(bounds, draft) : [bounds];
   };
   const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
-  const generic = draft.written?.isOpen === true ? await loadGeneric() : undefined;
+  const isOpen = draft.written?.isOpen === true;
   const focus = allow === undefined ? changeFromBaseline(read)?.focus : [];
   function tables(): TablesFile {
-    const tabled = generic?.draftForProof(draft) ?? draft;
+    const tabled = isOpen ? draftForProof(draft) : draft;
     if (tabled instanceof MachineRefused) throw usageError(`--tables: ${tabled.message}`, 'Leave the option out.');
     return tablesFileOf(tabled, {
       // A composite's `joinRule` says which children must prepare before it can commit.
@@ -220,10 +221,10 @@ async function compositeProof(
   return {
     test: normalFormOfDraft(draft, options.document === undefined ? undefined : act),
     file: FILE_DETAILS_BY_DRAFT.get(draft) ?? FILE_DETAILS_BY_DRAFT.get(read),
-    provable: (generic?.comparison.provable ?? provableComposite)(draft, act, faults, focus),
+    provable: (isOpen ? provableWithRoles : provableComposite)(draft, act, faults, focus),
     change: {
       ...changeOf(draft, options, allow !== undefined),
-      ...(generic && { written: generic.comparison.written(draft) }),
+      ...(isOpen && { written: writtenHandlersOf(draft) }),
       missingFaultsOf: missingFaultsIn(draft, faults),
     },
     tables,

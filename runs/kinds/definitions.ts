@@ -1,15 +1,11 @@
 /** Lists what compiles the definitions of each kind of model. The process that runs a draft file loads only this list, so keep its imports small. */
 
-import { compositeModel } from '../../extras/own-models/drafts-with-roles/model.ts';
 import { protocolAnswer } from '../../extras/own-models/protocol/model/closing.ts';
 import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
-import type { Draft } from '../../model/composite/draft.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import type { Family } from '../../model/family/family.ts';
 import type { InputProblem } from '../../model/input.ts';
 import type { ModelNote } from '../../model/model-note.ts';
-import { FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 
 /** A *family* is a built-in model whose machines are built for each document: the delegation gate, and sagas. */
 export const FAMILIES = Object.values({
@@ -29,11 +25,8 @@ interface Readers {
   ):
     | { readonly protocol: object; readonly warnings: readonly ModelNote[] }
     | { readonly problems: readonly InputProblem[] };
-  /** Makes the parties of a draft that adds roles, and throws what is wrong with them. */
-  roles?(draft: Draft): void;
 }
 
 export const DEFINITION_COMPILERS: Readers = {
   protocol: protocolAnswer,
-  roles: (draft) => compositeModel(draft, { act: plainAct(2), bounds: FAULT_FREE, mode: 'run' }),
 };

@@ -1,7 +1,5 @@
 /** Every system that the engines can run, by the name under which plans and failure files know it. Workers load only this list. */
 
-import { GENERIC_COMPOSITE } from '../../extras/own-models/drafts-with-roles/system.ts';
-import { GENERIC_KIND } from '../../extras/own-models/engine/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from '../../extras/own-models/protocol/system.ts';
 import type { SagaDraft } from '../../extras/sagas/model/draft.ts';
 import { SAGA, SagaSystem } from '../../extras/sagas/system/system.ts';
@@ -10,6 +8,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import type { DelegationDraft } from '../../model/delegation/draft.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
+import { GENERIC_KIND } from '../../sims/generic/system.ts';
 import type { ModelWithinBounds } from '../../sims/model-checker/assembly.ts';
 import { type ReadPlan, readPlan } from '../../sims/run/campaign/stored-plan.ts';
 import { kindOfFailure, type ReadFailure, readFailure } from '../../sims/run/failures/failure-file.ts';
@@ -18,6 +17,7 @@ import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { DraftForThread, System } from '../../sims/system.ts';
 import { COMPOSITE, CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { DELEGATION, DelegationSystem } from '../../sims/systems/delegation/system.ts';
+import { GENERIC_COMPOSITE } from '../../sims/systems/open-composite/system.ts';
 import { familyOf } from './definitions.ts';
 
 /** How the model checker searches a kind of act in a comparison. */

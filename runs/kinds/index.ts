@@ -1,15 +1,11 @@
 /** Every kind of model. The README beside this file says what a new one needs. */
 
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
-import { GENERIC_ENGINE, OWN_KIND } from '../extras/own-models/kind.ts';
+import { OWN_KIND } from '../extras/own-models/kind.ts';
 import { SAGA_KIND } from '../extras/sagas/kind.ts';
-import { compositeKind } from './composite.ts';
+import { COMPOSITE_KIND } from './composite.ts';
 import { TASK_KIND } from './delegated-task.ts';
 import type { ModelKind, SimulationInput, SimulationOptions } from './kind.ts';
-
-export const COMPOSITE_KIND: ModelKind = compositeKind({
-  genericEngine: GENERIC_ENGINE,
-});
 
 /** The first kind that accepts an input gets it, so the order is behaviour. */
 export const MODEL_KINDS: readonly ModelKind[] = Object.values({

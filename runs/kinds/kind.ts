@@ -1,6 +1,5 @@
 /** Defines `ModelKind`, the record through which every command handles a kind of model, such as a composite or a saga. `index.ts` lists the records. */
 
-import type { Draft } from '../../model/composite/draft.ts';
 import type { LintFinding } from '../../properties/lint/finding.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Remark } from '../../properties/results/remarks/index.ts';
@@ -10,7 +9,7 @@ import type { AnyScenario, System } from '../../sims/system.ts';
 import type { FamilyExamples } from '../authors/mutations/examples.ts';
 import type { ReadingOptions } from '../inputs/composite-file.ts';
 import type { FileWarnings } from '../inputs/drafts/file-details.ts';
-import type { GenericSearches, Searches } from './searches.ts';
+import type { Searches } from './searches.ts';
 
 export interface SimulationInput {
   /** The name by which plans and records know the engine and the kind of act. */
@@ -87,11 +86,4 @@ export interface ModelKind {
   searches(): Promise<Searches>;
   /** For the help of `verify`, if `--allow` has other names than for a composite. */
   readonly allowHelp?: string;
-}
-
-/** Runs a composite whose draft adds roles or properties. */
-export interface GenericEngine {
-  simulation(file: string, draft: Draft, options: SimulationOptions): SimulationInput;
-  system(draft: Draft): System;
-  searches(): Promise<GenericSearches>;
 }

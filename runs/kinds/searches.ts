@@ -4,28 +4,21 @@
  */
 
 import type * as z from 'zod';
-import type { Draft } from '../../model/composite/draft.ts';
 import type { TablesFile } from '../../model/composite/tables-file.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOfZodIssues } from '../../model/json/schema-problems.ts';
-import type { MachineRefused } from '../../model/machine/machine-refused.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { PlanOf } from '../../reports/policy/plan-members.ts';
-import type { Act } from '../../sims/composite/act.ts';
 import type { ExplorerInput } from '../../sims/model-checker/explorer/explorable.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
-import type { InterruptibleWork } from '../../sims/model-checker/slices.ts';
 import type { SearchSizeLimits, VerificationOutput } from '../../sims/model-checker/verification-result.ts';
 import type { ProverInput } from '../../sims/prover/provable.ts';
 import type { System } from '../../sims/system.ts';
-import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification-options.ts';
 import type { DraftChange } from '../authors/comparison/comparison.ts';
 import type { FamilyComparison } from '../authors/comparison/family-plan.ts';
-import type { GenericComparison } from '../authors/comparison/generic-comparison.ts';
 import type { Pair } from '../authors/comparison/options.ts';
 import type { StopAndProgressCallbacks } from '../authors/judge/plan.ts';
 import type { VerifiedChange } from '../authors/verification/change.ts';
@@ -114,24 +107,6 @@ export interface Searches {
     mostStates: number | undefined,
     options: CompareOptions,
   ): Promise<Comparison> | undefined;
-  /** Only for composites. */
-  genericComparison?(): Promise<GenericComparison>;
-}
-
-/** The same for a composite whose draft adds roles or properties. */
-export interface GenericSearches {
-  /** `oneKindAtATime`: one search for each kind of fault. `specialised`: what the other engines have found, if they can run the draft. */
-  verifying(
-    draft: Draft,
-    act: Act,
-    bounds: CompositeBounds,
-    options: VerificationOptions & { readonly oneKindAtATime: boolean },
-    specialised: VerificationOutput | undefined,
-  ): InterruptibleWork<VerificationOutput>;
-  replayModelOf(saved: SavedPath, system: System): Parsed<PathReplayModel>;
-  /** The draft as tables, or the reason why the prover does not take it. */
-  draftForProof(draft: Draft): Draft | MachineRefused;
-  readonly comparison: GenericComparison;
 }
 
 /** Reads the setting of a failure file, and makes the model checker's state space for it. */

@@ -31,7 +31,6 @@ import {
   withRemarks,
 } from '../inputs/drafts/file-details.ts';
 import { boundsFrom } from '../inputs/exploration.ts';
-import { COMPOSITE_KIND } from '../kinds/index.ts';
 import { withoutNotices } from '../notices.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import type { CompareOptions } from './compare-options.ts';
@@ -94,7 +93,6 @@ export async function comparedDrafts(
         : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
-    const generic = needsGenericEngine ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
     const change = compositeChange(drafts);
     const focus = allowed === undefined ? unusualFaultsOfChange(drafts, change) : [];
     return {
@@ -107,8 +105,7 @@ export async function comparedDrafts(
       properties: [...PROPERTIES.map(({ id }) => id), ...ownPropertiesOf(read)],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: draftDigestOf(new CompositeSystem(draft)) })),
       plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),
-      checks: (runner, how) =>
-        compositePlan(runner, drafts, { ...how, allowed, generic, focus }, rereadingOf(b, drafts[1])),
+      checks: (runner, how) => compositePlan(runner, drafts, { ...how, allowed, focus }, rereadingOf(b, drafts[1])),
     };
   }
   refuseOptionsWithoutEffect(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');

@@ -6,7 +6,6 @@ import { REFERENCE } from '../../model/composite/draft.ts';
 import { COMPOSITE_THEOREMS } from '../../properties/theorems.ts';
 import { answerClaims } from '../../runs/authors/claims/claims.ts';
 import { compositePlan } from '../../runs/authors/comparison/composite-plan.ts';
-import { GENERIC_SEARCHES } from '../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { pathInPackage, STRICT_EXAMPLE_PATH } from '../../runs/inputs/examples.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
@@ -35,7 +34,6 @@ test.each(sampleOf(FILES, 6))('%s', async (file) => {
   };
   const plan = compositePlan(inThisThread(), [REFERENCE, changed], {
     ...options,
-    generic: GENERIC_SEARCHES.comparison,
   });
   const answers = await answerClaims(plan.claims, options);
   expect(answers.map(({ claim }) => claim).sort()).toEqual(THEOREMS.map(({ name }) => name).sort());

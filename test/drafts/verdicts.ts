@@ -1,9 +1,6 @@
 /** What `finality sim` and `finality verify` find in a draft file, in this process and with less work. */
 
 import { fileURLToPath } from 'node:url';
-import { GenericCompositeSystem, scenariosFor } from '../../extras/own-models/drafts-with-roles/system.ts';
-import { verifyingGenericDraft } from '../../extras/own-models/drafts-with-roles/verification.ts';
-import { GENERIC_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { claimOf } from '../../properties/claims.ts';
@@ -11,12 +8,15 @@ import type { PropertyId } from '../../properties/property.ts';
 import { verificationOfComposite } from '../../runs/authors/verification/composite.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import { GENERIC_SCENARIOS } from '../../sims/generic/scenario.ts';
 import { runToCompletion } from '../../sims/model-checker/slices.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { System } from '../../sims/system.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { canComeUp } from '../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import { GenericCompositeSystem, scenariosFor } from '../../sims/systems/open-composite/system.ts';
+import { verifyingGenericDraft } from '../../sims/systems/open-composite/verification.ts';
 import { DRAFT_READER } from '../command.ts';
 import { UNINTERRUPTED } from '../runs/authors/control.ts';
 import { actOf } from '../sims/model-checker/acts.ts';

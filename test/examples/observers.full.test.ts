@@ -13,7 +13,7 @@ import { twoPhase } from '../../examples/systems/two-phase.ts';
 import { refinement } from '../../examples/systems/two-phase-refinement.ts';
 import secondVote from '../../examples/systems/two-phase-refinement-second-vote.ts';
 import { checkPartyLog, replay, simulate, verify } from '../../index.ts';
-import { verified } from '../extras/own-models/engine/fixture.ts';
+import { verified } from '../sims/generic/fixture.ts';
 
 test.each([
   [288, 'TCommit', refinement(3)],

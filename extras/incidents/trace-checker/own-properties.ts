@@ -12,10 +12,10 @@
 
 import { dottedPathOfStateKey } from '../../../model/machine/statechart.ts';
 import { childOf, type Observation } from '../../../model/observation.ts';
+import { anyOf } from '../../../model/system/compiler/state-view.ts';
 import type { GlobalStateView, ModelProperty, PartyView, StateCondition } from '../../../model/system/model.ts';
 import { decisionProvenBy } from '../../../properties/composite/evidence.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
-import { anyOf } from '../../own-models/system/state-view.ts';
 
 /** A trace can show these states of a child. Each has the tags that a condition may ask for. */
 const CHILD_STATES: Readonly<Record<string, readonly string[]>> = {

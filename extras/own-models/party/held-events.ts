@@ -7,12 +7,12 @@
  * engine's cached reaction of a party to an event in one state.
  */
 
+import type { Handling } from '../../../model/system/compiler/active-handlers.ts';
 import type { InternalEvent, PartyEvent } from '../../../model/system/model.ts';
-import type { PartyStates } from '../engine/conditions.ts';
-import type { Space } from '../engine/space.ts';
-import type { GenericStep } from '../engine/steps.ts';
-import type { ModelTables, ReactionRow } from '../engine/tables.ts';
-import type { Handling } from '../system/active-handlers.ts';
+import type { PartyStates } from '../../../sims/generic/conditions.ts';
+import type { Space } from '../../../sims/generic/space.ts';
+import type { GenericStep } from '../../../sims/generic/steps.ts';
+import type { ModelTables, ReactionRow } from '../../../sims/generic/tables.ts';
 
 /** An event of a role that is held back in some state. */
 export interface HeldBackEvent {

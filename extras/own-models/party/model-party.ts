@@ -8,6 +8,9 @@
  */
 
 import { nodesOf } from '../../../model/system/chart.ts';
+import { handlingOf } from '../../../model/system/compiler/active-handlers.ts';
+import type { MachineBehaviour } from '../../../model/system/compiler/machine-behaviour.ts';
+import { buildPartiesOfRoles } from '../../../model/system/compiler/roles.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
 import {
@@ -17,9 +20,6 @@ import {
   partyIdsOfRole,
   type StateView,
 } from '../../../model/system/model.ts';
-import { handlingOf } from '../system/active-handlers.ts';
-import type { MachineBehaviour } from '../system/machine-behaviour.ts';
-import { buildPartiesOfRoles } from '../system/roles.ts';
 import { type ModelTimer, type Stimulus, stimulusKey, timerKey } from './stimulus.ts';
 
 export interface ModelPromise {

@@ -6,11 +6,11 @@
  * The capacity is the number of messages for which the network has room.
  */
 
+import { handlingOf } from '../../../model/system/compiler/active-handlers.ts';
+import { systemModel } from '../../../model/system/compiler/system-model.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { defaultNetworkCapacity, GrowsWithoutEnd, OrderMatters, SystemRefused } from '../../../model/system/model.ts';
 import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
-import { handlingOf } from '../system/active-handlers.ts';
-import { systemModel } from '../system/system-model.ts';
 import { StateGraph } from './state-graph.ts';
 
 export interface SearchLimits {

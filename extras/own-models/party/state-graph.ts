@@ -7,14 +7,14 @@
  * a promise. A `row` is a party's cached reaction, and `echoes` are delivered messages whose duplicates may still come.
  */
 
+import { promiseEndedBy } from '../../../model/system/compiler/invocations.ts';
 import type { GlobalStateView, InternalEvent, Model, PartyEvent, PartyView } from '../../../model/system/model.ts';
 import { IntLists } from '../../../properties/int-tables.ts';
-import { CompiledModel } from '../engine/compiled.ts';
-import { CUT, Space } from '../engine/space.ts';
-import type { GenericStep } from '../engine/steps.ts';
-import { NO_MONITORS } from '../engine/system.ts';
-import type { ModelTables } from '../engine/tables.ts';
-import { promiseEndedBy } from '../system/invocations.ts';
+import { CompiledModel } from '../../../sims/generic/compiled.ts';
+import { CUT, Space } from '../../../sims/generic/space.ts';
+import type { GenericStep } from '../../../sims/generic/steps.ts';
+import { NO_MONITORS } from '../../../sims/generic/system.ts';
+import type { ModelTables } from '../../../sims/generic/tables.ts';
 import { type HandlingOf, HeldBackEvents } from './held-events.ts';
 import { type Stimulus, stimulusKey } from './stimulus.ts';
 

@@ -11,7 +11,7 @@ import { MachineTable } from '../../../model/machine/table.ts';
 import type { Output } from '../../../model/outputs.ts';
 import type { Behaviour, Model, ModelledParty, PartyOutput, StateCondition } from '../../../model/system/model.ts';
 import type { MonitorSettings, Property } from '../../../properties/property.ts';
-import { CompiledModel } from '../engine/compiled.ts';
+import { CompiledModel } from '../../../sims/generic/compiled.ts';
 import { participantName } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { OfParticipants, ProtocolEvent } from './model/definition.ts';

@@ -7,12 +7,12 @@
  * participant. `unclaimed` lists properties that need not hold, and `unchecked` the handlers whose event never comes.
  */
 
+import { GENERIC_SCENARIOS } from '../../../sims/generic/scenario.ts';
 import type { ViewSummarizer } from '../../../sims/prover/attempt.ts';
 import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import type { ChildPattern, Exclusion, Problem, ViewSituation } from '../../../sims/prover/problem.ts';
 import type { ProverInput } from '../../../sims/prover/provable.ts';
 import { childStatePaths, headStatePaths } from '../../../sims/prover/views/view-words.ts';
-import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
 import { conditionsIn, protocolAssembly, searchableProtocol } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Condition as Asked, OfParticipants } from './model/definition.ts';

@@ -30,12 +30,10 @@ import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { SeededRunsOfBothDrafts } from '../comparison/compared-runs.ts';
+import { type CompositeOptions, proverInputUnderFaults } from '../comparison/composite-options.ts';
 import { compositeSettings, hasOneComposite, needsGenericEngine } from '../comparison/composite-settings.ts';
-import {
-  type CompositeOptions,
-  proverInputUnderFaults,
-  requireGenericEngine,
-} from '../comparison/generic-comparison.ts';
+import { genericRuns, genericSearch } from '../comparison/generic/searches.ts';
+import { genericSearchSettingsOf } from '../comparison/generic/survey.ts';
 import type { PropertyPlan } from '../comparison/judgment.ts';
 import type { Pair } from '../comparison/options.ts';
 import { faultSetsToProve, proofScopeText, usualFaultsPlus, usualFaultsPlusText } from '../judge/faults-of-proofs.ts';
@@ -90,7 +88,7 @@ const anyNumberOf = (faults: CompositeBounds): CompositeBounds => withEveryBudge
 
 /** The prover's input, with atomic accesses to the log. */
 export const proverInputOf = (draft: Draft, options: CompositeOptions): ProverInput =>
-  proverInputUnderFaults(draft, [anyNumberOf(faultsOf(draft, options))], options);
+  proverInputUnderFaults(draft, [anyNumberOf(faultsOf(draft, options))]);
 
 /** The prover's searches for a counterexample in the changed draft. They need not end, and so have a lower limit. */
 function refutationsIn(
@@ -167,11 +165,7 @@ function searchesIn(
   if (needsGenericEngine(drafts))
     return settings.filter(hasOneComposite).map(({ name, judgedBy, act, bounds }) => {
       const mode = judgedBy === 'steps' ? 'search' : 'ends';
-      return requireGenericEngine(options).search(
-        drafts,
-        { name, search: { act, bounds, mode, onlyOwn: false, ownFaults: false } },
-        options,
-      );
+      return genericSearch(drafts, { name, search: { act, bounds, mode, onlyOwn: false, ownFaults: false } }, options);
     });
   const sides = [new CompositeSystem(drafts[BASELINE]), new CompositeSystem(drafts[CHANGED])] as const;
   return settings.map((setting) => specialisedSearch(sides, setting, options));
@@ -210,7 +204,7 @@ function beyondTheBounds(
     larger.push({ ...checks.larger(searches, covers), widens: isWider ? larger.at(-1) : undefined });
   }
   const provableOf = (side: ComparedSide): ProverInput =>
-    proverInputUnderFaults(drafts[side], faultSetsToProve(drafts[side], faultsOf(drafts[side], options)), options);
+    proverInputUnderFaults(drafts[side], faultSetsToProve(drafts[side], faultsOf(drafts[side], options)));
   const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
   return [checks.proof(provableOf, `${proofScopeText(faultWords(options))}${atomicLog}`), ...larger];
 }
@@ -222,7 +216,7 @@ function withAllFaults(
   checks: ClaimChecks,
 ): readonly ComparisonCheck[] {
   const provableOf = (side: ComparedSide): ProverInput =>
-    proverInputUnderFaults(drafts[side], everyFaultOf(drafts[side]), options);
+    proverInputUnderFaults(drafts[side], everyFaultOf(drafts[side]));
   const proof = { ...checks.proof(provableOf, proofScopeText('all faults'), ['proved']), isForUntaken: true };
   const settings = refutationSettings(drafts[CHANGED], everyFaultOf(drafts[CHANGED]), focusOf(options));
   const searches = checks.larger(refutationsIn(drafts, settings, options), 'few children and any kind of fault');
@@ -254,7 +248,7 @@ const hasNoLog = ({ switches }: Draft): boolean => switches.profile === 'mitigat
 function firstSearches(drafts: Pair<Draft>, runs: SeededRunsOfBothDrafts, options: CompositeOptions) {
   const isGeneric = needsGenericEngine(drafts);
   const onlyOwnProperties = false;
-  const setups = isGeneric ? requireGenericEngine(options).setups(drafts, options, onlyOwnProperties) : [];
+  const setups = isGeneric ? genericSearchSettingsOf(drafts, options, onlyOwnProperties) : [];
   const settings = [...compositeSettings(drafts, options), ...(options.allowed ? [] : [CLOSURE_WITHOUT_REPLIES])];
   const searchedFor = (isClosure: boolean): Parameters<typeof searchScopeText>[0] =>
     isGeneric
@@ -262,10 +256,7 @@ function firstSearches(drafts: Pair<Draft>, runs: SeededRunsOfBothDrafts, option
       : settings.filter(({ judgedBy }) => (judgedBy === 'closure') === isClosure);
   return {
     searches: isGeneric
-      ? [
-          ...setups.map((setup) => requireGenericEngine(options).search(drafts, setup, options)),
-          requireGenericEngine(options).seededRuns(drafts, options),
-        ]
+      ? [...setups.map((setup) => genericSearch(drafts, setup, options)), genericRuns(drafts, options)]
       : [...searchesIn(drafts, settings, options), runs],
     scope: (id: string): string => `with ${searchScopeText(searchedFor(id === closure.property))}`,
   };

@@ -34,12 +34,9 @@ import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composit
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { USUAL_FAULT_BOUNDS, withSplitAccessIfNeeded } from '../../../sims/systems/composite/proved/faults.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
+import { type CompositeOptions, proverInputUnderFaults } from '../comparison/composite-options.ts';
 import { needsGenericEngine } from '../comparison/composite-settings.ts';
-import {
-  type CompositeOptions,
-  proverInputUnderFaults,
-  requireGenericEngine,
-} from '../comparison/generic-comparison.ts';
+import { genericSearch } from '../comparison/generic/searches.ts';
 import type { Pair } from '../comparison/options.ts';
 import { judgeWithOneCheck } from '../judge/judge.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
@@ -54,7 +51,7 @@ export interface DraftReloader {
 }
 
 type RepairFinding = Pick<RepairsAnswer, 'verdict' | 'detail' | 'needs' | 'run'>;
-type Options = Pick<CompositeOptions, 'mostStates' | 'stop' | 'pause' | 'generic'>;
+type Options = Pick<CompositeOptions, 'mostStates' | 'stop' | 'pause'>;
 
 interface Faults {
   readonly name: string;
@@ -128,7 +125,7 @@ class RepairCheck {
   }
 
   private async isProved(reading: Draft, faults: readonly CompositeBounds[]): Promise<boolean> {
-    const proof = proofCheck((draft: Draft) => proverInputUnderFaults(draft, faults, this.options));
+    const proof = proofCheck((draft: Draft) => proverInputUnderFaults(draft, faults));
     const { answers } = await judgeWithOneCheck(reading, proof, CLAIMS, this.options);
     return answers.every(({ verdict }) => verdict === 'proved');
   }
@@ -141,7 +138,7 @@ class RepairCheck {
   ): Promise<SeparatingSchedule | undefined> {
     const act = plainAct(2);
     const search = needsGenericEngine(drafts)
-      ? requireGenericEngine(this.options).search(
+      ? genericSearch(
           drafts,
           { name, search: { act, bounds, mode: 'search', onlyOwn: false, ownFaults: false } },
           this.options,
@@ -207,7 +204,7 @@ export async function repairsAnswer(
   changed: Draft,
   claims: readonly ClaimAnswer[],
   rereading: DraftReloader,
-  { mostStates, stop, pause, show, generic }: CompositeOptions,
+  { mostStates, stop, pause, show }: CompositeOptions,
 ): Promise<RepairsAnswer | undefined> {
   const keepsClaim = (id: string): boolean =>
     claims.some((answer) => answer.property === id && isUnderHonestCoordinator(answer) && isKept(answer));
@@ -227,7 +224,6 @@ export async function repairsAnswer(
     const check = new RepairCheck(changed, reading.takenBack, rereading, {
       mostStates,
       stop,
-      generic,
       ...(pause && { pause }),
     });
     return { ...reading, ...(await check.finding()) };

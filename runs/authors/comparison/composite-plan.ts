@@ -22,8 +22,11 @@ import {
 import { type DraftReloader, repairsAnswer } from '../claims/repairs.ts';
 import { SeededRunsOfBothDrafts } from './compared-runs.ts';
 import type { ComparisonPlan } from './comparison.ts';
+import type { CompositeOptions } from './composite-options.ts';
 import { compositeSettings, needsGenericEngine } from './composite-settings.ts';
-import { type CompositeOptions, requireGenericEngine } from './generic-comparison.ts';
+import { genericRuns } from './generic/searches.ts';
+import { genericSurvey } from './generic/survey.ts';
+import { writtenHandlersOf } from './generic/written-handlers.ts';
 import type { PropertyPlan } from './judgment.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import { type Survey, specialisedSurvey } from './surveys.ts';
@@ -42,7 +45,7 @@ export function compositePlan(
   return {
     about: { drafts: [baseline.name, changed.name], children: options.children },
     preventsEveryCommit: () => preventsEveryCommit(drafts, options),
-    written: needsGenericEngine(drafts) ? requireGenericEngine(options).written(changed) : undefined,
+    written: needsGenericEngine(drafts) ? writtenHandlersOf(changed) : undefined,
     claims: compositeClaimPlan(drafts, seededRuns, options),
     repairs: async (claims) => rereading && repairsAnswer(changed, claims, rereading, options),
     properties: propertyPlan(runner, drafts, seededRuns, options),
@@ -63,8 +66,7 @@ function propertyPlan(
   const own = ownPropertiesOf(drafts);
   const isGeneric = needsGenericEngine(drafts);
   const onlyOwn = !isGeneric;
-  const generic =
-    isGeneric || own.length > 0 ? requireGenericEngine(options).survey(drafts, options, onlyOwn) : undefined;
+  const generic = isGeneric || own.length > 0 ? genericSurvey(drafts, options, onlyOwn) : undefined;
   const genericFor = (id: string) => (isGeneric || own.includes(id) ? generic : undefined);
   return {
     properties: [...PROPERTIES.map(({ id }) => id), ...own],
@@ -73,7 +75,7 @@ function propertyPlan(
       genericFor(id)?.isClaimed(side, id) ?? isRequired(property(id as PropertyId), drafts[side]),
     whyUnjudged: (side, id) => genericFor(id)?.whyUnjudged(side, id),
     surveys: [...(isGeneric ? [] : [surveyOfTables(runner, drafts, options)]), ...(generic ? [generic] : [])],
-    seededRuns: isGeneric ? requireGenericEngine(options).seededRuns(drafts, options) : seededRuns,
+    seededRuns: isGeneric ? genericRuns(drafts, options) : seededRuns,
     provableOf: (side) => proverInputOf(drafts[side], options),
     ...searchesWithoutProof(drafts, options),
   };

@@ -3,10 +3,10 @@
  * and the verdicts are compared. This file reads the systems and writes the record; `compared-systems.ts` compares them.
  */
 
-import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ComparisonResult } from '../../../properties/results/result.ts';
 import { comparisonText, flagsAsOptionsField, type TextColours } from '../../../reports/index.ts';
 import { withRemarkLines } from '../../../reports/text/comparison.ts';
+import type { GenericSystem } from '../../../sims/generic/system.ts';
 import { failureFilesIn } from '../../authors/comparison/failure-files.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
 import { filesOfOptions } from '../../fingerprints/asked-files.ts';

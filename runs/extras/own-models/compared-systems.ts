@@ -1,29 +1,22 @@
 /**
  * Compares two user-defined systems for `finality compare`. Each is verified by the generic engine. For each property whose verdict differs, the
- * counterexample is replayed on both systems. `falls` is the index of the system that violates the property.
+ * counterexample is replayed on both systems.
  *
- * A result's `bounded` says why its search is incomplete, and a property's `excuse` says why it is not required. `seq` is an observation's index in its trace.
+ * A result's `bounded` says why its search is incomplete, and a property's `excuse` says why it is not required.
  */
 
-import { walkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';
-import { Space, spaceOptionsOfSaved } from '../../../extras/own-models/engine/space.ts';
-import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
-import { type GenericVerificationOptions, verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
-import { possibleStepsAt } from '../../../extras/own-models/engine/walk.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type {
   ComparedProperty,
   ComparedVerdict,
   ComparisonResult,
-  SeparatingSchedule,
   VerificationResult,
 } from '../../../properties/results/result.ts';
-import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
+import type { GenericSystem } from '../../../sims/generic/system.ts';
+import { type GenericVerificationOptions, verifyingGeneric } from '../../../sims/generic/verification.ts';
 import { changeOfVerdict } from '../../authors/comparison/difference.ts';
-import { withFailureFile } from '../../authors/comparison/failure-files.ts';
+import { boundsText, counterexampleOnBoth } from '../../authors/comparison/generic/counterexamples.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
-import { counterexampleBesideOtherDraft, type RunInOtherDraft } from '../../authors/comparison/side-by-side.ts';
 import type { StopAndProgressCallbacks } from '../../authors/judge/plan.ts';
 import { verifyWithEnginePlan } from '../../authors/verification/one-engine.ts';
 
@@ -72,9 +65,6 @@ export async function comparisonOfSystems(
   };
 }
 
-const boundsText = ({ bounds }: VerificationResult): string =>
-  bounds.map(({ name, value }) => (name === 'within' ? 'within its bounds' : `${name} ${value}`)).join(', ');
-
 function verdictOf(id: string, own: VerificationResult, other: VerificationResult): ComparedVerdict {
   const [judged, beside] = [own, other].map(({ properties }) => properties.find(({ property }) => property === id));
   const none = { steps: null, upTo: null, runs: null };
@@ -86,43 +76,4 @@ function verdictOf(id: string, own: VerificationResult, other: VerificationResul
   const why =
     verdict === 'held' || steps !== null ? null : (own.bounded ?? excuse ?? (isLost ? 'it cannot come up' : null));
   return { ...none, verdict, claimed, steps, ...(why !== null && { why }) };
-}
-
-/** Replays the counterexample of a property on both systems, and returns the two runs side by side. The list is empty if no path was saved. */
-export function counterexampleOnBoth(
-  id: string,
-  falls: 0 | 1,
-  { result, files }: VerificationOutput,
-  systems: Pair<GenericSystem>,
-): readonly SeparatingSchedule[] {
-  const failure = result.failures.find(({ property }) => property === id);
-  const saved = files.find((file): file is SavedPath => file.property === id && 'schedule' in file);
-  if (failure?.timeline === undefined || saved === undefined) return [];
-  const { rule, clauses, timeline } = failure;
-  const lastSeq = timeline.events.at(-1)?.seq ?? 0;
-  const trace = replayedOn(systems[falls], saved).trace.slice(0, lastSeq + 1);
-  const endless = timeline.goesOn === true ? failure.seen.slice(-1) : [];
-  const run = counterexampleBesideOtherDraft(
-    { property: id, timeline, trace, endless },
-    replayedOn(systems[falls === 0 ? 1 : 0], saved),
-  );
-  return [
-    withFailureFile({ property: id, rule, clauses, falls, setting: boundsText(result), ...run }, saved, failure.replay),
-  ];
-}
-
-/** What a system does with a schedule, up to the first step that it cannot take. */
-function replayedOn(system: GenericSystem, { schedule, setting, property }: SavedPath): RunInOtherDraft {
-  const space = new Space(system.compiled, spaceOptionsOfSaved(setting));
-  const { walk } = walkAgain(space, schedule);
-  const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);
-  /** The field `composite` has the name of the system, which is no difference in behaviour. */
-  const trace = walk.trace.slice(0, walk.steps[stuck]?.from).map((line) => ({ ...line, composite: '' }));
-  if (stuck >= 0) return { trace, ending: `does not take the step "${schedule[stuck]?.step}"` };
-  const judged = system.properties.find(({ id }) => id === property);
-  if (judged === undefined) return { trace, ending: `has no property ${property}` };
-  const onward = possibleStepsAt(space, walk.state).find(({ step, changes }) => changes && !step.isFault);
-  if (judged.kind === 'liveness' && onward !== undefined)
-    return { trace, ending: `can go on with "${onward.step.name}"` };
-  return { trace, ending: `does not violate ${property} here` };
 }

@@ -1,27 +1,23 @@
 /**
  * Tells the commands how to run the models that users write in code (see `runs/kinds/README.md`). `OWN_KIND` is for a system (`defineSystem`) or a protocol
- * (`defineProtocol`). `GENERIC_ENGINE` is for a composite whose draft adds roles or properties.
+ * (`defineProtocol`).
  */
 
-import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
-import { GenericCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
-import { NO_DEADLOCK } from '../../../extras/own-models/engine/no-deadlock.ts';
-import { genericScenariosNamed } from '../../../extras/own-models/engine/scenario.ts';
-import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
-import { vacuityWarnings } from '../../../extras/own-models/engine/vacuity.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
+import { NO_DEADLOCK } from '../../../sims/generic/no-deadlock.ts';
+import { genericScenariosNamed } from '../../../sims/generic/scenario.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
+import { vacuityWarnings } from '../../../sims/generic/vacuity.ts';
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
-import { compositeFrom } from '../../inputs/composite-file.ts';
 import { isUserModelFile } from '../../inputs/drafts/draft-file.ts';
 import { FILE_DETAILS_BY_DRAFT } from '../../inputs/drafts/file-details.ts';
-import type { GenericEngine, ModelKind } from '../../kinds/kind.ts';
-import { notice } from '../../notices.ts';
-import { someSucceedsWithinTimeout } from './bounded-tries.ts';
+import { someSucceedsWithinTimeout } from '../../kinds/bounded-tries.ts';
+import type { ModelKind } from '../../kinds/kind.ts';
 import { loadUserSystem } from './own-system.ts';
 import { normalFormOfSystem } from './system-form.ts';
 
@@ -70,16 +66,4 @@ export const OWN_KIND: ModelKind = {
   formOf: normalFormOfSystem,
   builtInProperties: [NO_DEADLOCK],
   searches: async () => (await import('./searches.ts')).OWN_SEARCHES,
-};
-
-export const GENERIC_ENGINE: GenericEngine = {
-  simulation(file, asked, options) {
-    const named = orThrow('', genericScenariosNamed(options.faults), EXIT.usage);
-    const { act, draft } = compositeFrom(file, asked, options);
-    const system = new GenericCompositeSystem(draft) as System;
-    notice(`note: TB is not judged: ${NO_CLOCK}`);
-    return { kind: 'open composite', system, act, scenarios: scenariosFor(draft, act, named) };
-  },
-  system: (draft) => new GenericCompositeSystem(draft) as System,
-  searches: async () => (await import('./searches.ts')).GENERIC_SEARCHES,
 };

@@ -4,18 +4,18 @@
  */
 
 import { basename } from 'node:path';
-import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import { EACH_PIECE, type ProtocolMutant } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
-import { systemPieces } from '../../../extras/own-models/system/pieces.ts';
-import { readSystem, systemModel } from '../../../extras/own-models/system/system-model.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT_PREFIX } from '../../../model/machine/omissions.ts';
 import { nearestNameAdvice } from '../../../model/nearest-name.ts';
+import { systemPieces } from '../../../model/system/compiler/pieces.ts';
+import { readSystem, systemModel } from '../../../model/system/compiler/system-model.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import type { Model } from '../../../model/system/model.ts';
 import { settingsOf } from '../../../model/system/parameters.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { orThrow, usageError } from '../../input-error.ts';
 import { fileOfDraft, isDraftFile } from '../../inputs/drafts/draft-file.ts';

@@ -5,8 +5,6 @@
  * `ample` states.
  */
 
-import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
-import { type GenericVerificationOptions, verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import { PARTS } from '../../../extras/own-models/protocol/model/parts.ts';
 import type { ProtocolMutant } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
@@ -21,6 +19,8 @@ import { dataText } from '../../../model/system/data.ts';
 import { GrowsWithoutEnd } from '../../../model/system/model.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
 import type { VerificationResult } from '../../../properties/results/result.ts';
+import type { GenericSystem } from '../../../sims/generic/system.ts';
+import { type GenericVerificationOptions, verifyingGeneric } from '../../../sims/generic/verification.ts';
 import { type InterruptibleWork, withReportsConverted } from '../../../sims/model-checker/slices.ts';
 import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
 import { matrixOf, matrixRowWithDefaults, type RowOutcome } from '../../authors/mutations/matrix-rows.ts';

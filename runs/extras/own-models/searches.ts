@@ -1,24 +1,19 @@
 /**
  * Connects `verify`, `prove`, `compare` and `replay` to the engines for user-defined models (see `runs/kinds/README.md`). `OWN_SEARCHES` is for a system or a
- * protocol, and `GENERIC_SEARCHES` for a draft that adds roles or properties. A `PathReplayModel` is what a saved path is replayed on. `judgeSpareHandlers`
+ * protocol. A `PathReplayModel` is what a saved path is replayed on. `judgeSpareHandlers`
  * runs a check again, with faults that trigger the handlers whose events never come, if all else holds.
  */
 
-import { draftForProof, provableWithRoles } from '../../../extras/own-models/drafts-with-roles/provable.ts';
-import { systemOfSaved } from '../../../extras/own-models/drafts-with-roles/searches.ts';
-import { GenericCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
-import { verifyingGenericDraft } from '../../../extras/own-models/drafts-with-roles/verification.ts';
-import { NO_DEADLOCK } from '../../../extras/own-models/engine/no-deadlock.ts';
-import { replayGenericWalk } from '../../../extras/own-models/engine/replayed-walk.ts';
-import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
-import { verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import { protocolExplorable, protocolSettingSchema } from '../../../extras/own-models/protocol/explorable.ts';
 import { provableProtocol } from '../../../extras/own-models/protocol/provable.ts';
 import { judgeSpareHandlers } from '../../../extras/own-models/protocol/spare-handlers.ts';
 import { MOST_PARTICIPANTS, ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import type { Parsed } from '../../../model/input.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
+import { NO_DEADLOCK } from '../../../sims/generic/no-deadlock.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
+import { verifyingGeneric } from '../../../sims/generic/verification.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import {
   allHold,
@@ -26,13 +21,13 @@ import {
   type VerificationOutput,
 } from '../../../sims/model-checker/verification-result.ts';
 import type { System } from '../../../sims/system.ts';
-import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { verifyWithEnginePlan } from '../../authors/verification/one-engine.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
 import { FILE_DETAILS_BY_DRAFT } from '../../inputs/drafts/file-details.ts';
+import { someSucceedsWithinTimeout } from '../../kinds/bounded-tries.ts';
+import { genericReplayModel } from '../../kinds/generic-replay.ts';
 import {
-  type GenericSearches,
   isOfGenericEngine,
   type PathReplayModel,
   type PreparedProof,
@@ -44,13 +39,9 @@ import {
 import { type ResolvedInputs, refuseOptionsWithoutEffect } from '../../library/given.ts';
 import { OPTIONS_ONLY_FOR_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
 import { refuseVerifyOptionsExcept, SYSTEM_RUNS, type VerifySettings } from '../../library/verify-options.ts';
-import { someSucceedsWithinTimeout } from './bounded-tries.ts';
 import { ownComparison } from './compare-systems.ts';
-import { genericRuns, genericSearch } from './generic-searches.ts';
-import { genericSearchSettingsOf, genericSurvey } from './generic-survey.ts';
 import { loadUserModel, loadUserSystem } from './own-system.ts';
 import { normalFormOfSystem } from './system-form.ts';
-import { writtenHandlersOf } from './written-handlers.ts';
 
 export const OWN_SEARCHES: Searches = {
   verifier({ file, inline }, options) {
@@ -70,22 +61,7 @@ export const OWN_SEARCHES: Searches = {
   },
   proof: protocolProof,
   ownComparison,
-  replayModelOf: (saved, system) => (isOfGenericEngine(saved) ? genericWalkable : protocolWalkable)(saved, system),
-};
-
-export const GENERIC_SEARCHES: GenericSearches = {
-  verifying: (draft, act, bounds, options, specialised) =>
-    verifyingGenericDraft(draft, act, bounds, { ...options, madeUpTries: someSucceedsWithinTimeout }, specialised),
-  replayModelOf: genericWalkable,
-  draftForProof,
-  comparison: {
-    written: writtenHandlersOf,
-    provable: provableWithRoles,
-    setups: genericSearchSettingsOf,
-    search: genericSearch,
-    seededRuns: genericRuns,
-    survey: genericSurvey,
-  },
+  replayModelOf: (saved, system) => (isOfGenericEngine(saved) ? genericReplayModel : protocolWalkable)(saved, system),
 };
 
 /** `check` cannot judge the traces of an own model, because its properties are in its own file. */
@@ -174,17 +150,6 @@ function protocolProof({ file, inline }: ResolvedInputs, options: ProveOptions):
         ({ result }) => result.properties.every(({ required, verdict }) => !required || verdict === 'proved'),
       ),
   };
-}
-
-function genericWalkable(saved: SavedPath, system: System): Parsed<PathReplayModel> {
-  const on = (open: GenericSystem): Parsed<PathReplayModel> =>
-    parsed({ open: open as unknown as System, replayed: () => replayGenericWalk(open, saved) });
-  if (system instanceof GenericSystem) return on(system);
-  // A comparison also runs a built-in baseline on the generic engine.
-  if (!(system instanceof GenericCompositeSystem || system instanceof CompositeSystem))
-    return refused('/draft', `${system.name} is no system of one's own`, 'name the system of this file');
-  const open = systemOfSaved(system.draft, saved.setting.composite);
-  return open.ok ? on(open.value) : open;
 }
 
 function protocolWalkable(saved: SavedPath, system: System): Parsed<PathReplayModel> {

@@ -3,10 +3,10 @@
  * form, so that the gate notices a weakened test. The keys, such as `mishaps` for a protocol's faults, are stored and must not change.
  */
 
-import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ClosedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import type { TestForm } from '../../../properties/results/test-form.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
 import { digestsByName, LEFT_OUT, normalFormOfDefinition, withoutReadsOthers } from '../../fingerprints/system-form.ts';
 import { normalFormOf } from '../../fingerprints/test-form.ts';
 

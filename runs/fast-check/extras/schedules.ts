@@ -1,10 +1,10 @@
 /** The arbitraries for sagas and for systems of one's own. */
 
-import type { GenericScenario } from '../../../extras/own-models/engine/scenario.ts';
-import { GENERIC_KIND } from '../../../extras/own-models/engine/system.ts';
 import type { TimedScenario } from '../../../extras/sagas/simulator/scenario.ts';
 import { SAGA } from '../../../extras/sagas/system/system.ts';
 import type { SagaPropertyName } from '../../../model/saga/property-names.ts';
+import type { GenericScenario } from '../../../sims/generic/scenario.ts';
+import { GENERIC_KIND } from '../../../sims/generic/system.ts';
 import type { Input } from '../../library/given.ts';
 import type { Schedules } from '../arbitrary.ts';
 import { type ScheduleOptions, schedulesOf } from '../tapes.ts';

@@ -36,7 +36,9 @@ import type { ModelNote } from '../../../model/model-note.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
-import { DEFINITION_COMPILERS } from '../../kinds/definitions.ts';
+import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
+import { compositeModel } from '../../../sims/systems/open-composite/model.ts';
 
 export interface CompiledCompositeDraft {
   readonly definition: Pick<
@@ -139,7 +141,8 @@ export function compileCompositeDraft(
   if (!isOpen && !keepsCharts) return answer;
   const draft = draftOf(definition, closed.machines, path, more, added);
   /** This call builds the parties of the added roles, and throws if a role is wrong. */
-  if (draft.ok) DEFINITION_COMPILERS.roles?.({ ...draft.value, open });
+  // Making the parties throws what is wrong with the added roles.
+  if (draft.ok) compositeModel({ ...draft.value, open }, { act: plainAct(2), bounds: FAULT_FREE, mode: 'run' });
   return { ...answer, open };
 }
 

@@ -187,7 +187,7 @@ describe('draft show', () => {
 });
 
 describe('a periodic system with deadlines and a promise', () => {
-  const timed = readFileSync(new URL('../../extras/own-models/engine/timed-charge.mjs', import.meta.url), 'utf8');
+  const timed = readFileSync(new URL('../../sims/generic/timed-charge.mjs', import.meta.url), 'utf8');
   here.written('timed.mjs', timed);
   here.written('late.mjs', timed.replace('shop(50)', 'shop(49)'));
 

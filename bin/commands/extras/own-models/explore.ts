@@ -4,17 +4,17 @@
  * those that were possible. `origin` is the sentence that introduces a failure on the page.
  */
 
-import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.ts';
-import { followedRun } from '../../../../extras/own-models/engine/followed-run.ts';
-import { walkAgain as retakeSavedSteps } from '../../../../extras/own-models/engine/replayed-walk.ts';
-import type { GenericScenario } from '../../../../extras/own-models/engine/scenario.ts';
-import { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
 import { protocolExplorable } from '../../../../extras/own-models/protocol/explorable.ts';
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
 import { loadUserSystem } from '../../../../runs/extras/own-models/own-system.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { isUserModelFile } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { refuseOptionsWithoutEffect } from '../../../../runs/library/given.ts';
+import { GenericExplorer } from '../../../../sims/generic/explorer.ts';
+import { followedRun } from '../../../../sims/generic/followed-run.ts';
+import { walkAgain as retakeSavedSteps } from '../../../../sims/generic/replayed-walk.ts';
+import type { GenericScenario } from '../../../../sims/generic/scenario.ts';
+import { GenericSystem } from '../../../../sims/generic/system.ts';
 import type { SavedRunFailure } from '../../../../sims/run/failures/failure.ts';
 import { type Exploration, specialisedExploration } from '../../explore/exploration.ts';
 import {

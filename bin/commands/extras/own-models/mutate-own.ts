@@ -5,8 +5,8 @@
  */
 
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
-import { systemPieces } from '../../../../extras/own-models/system/pieces.ts';
 import { OMIT_PREFIX } from '../../../../model/machine/omissions.ts';
+import { systemPieces } from '../../../../model/system/compiler/pieces.ts';
 import { SystemRefused } from '../../../../model/system/model.ts';
 import type { TestForm } from '../../../../properties/results/test-form.ts';
 import { mutationMatrixText } from '../../../../reports/index.ts';

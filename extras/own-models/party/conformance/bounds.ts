@@ -7,9 +7,9 @@
  * else can happen. A `stop` is a crash without a restart.
  */
 
+import { handlingOf } from '../../../../model/system/compiler/active-handlers.ts';
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
 import type { PartyBound } from '../../../../properties/results/conformance-result.ts';
-import { handlingOf } from '../../system/active-handlers.ts';
 import { eventLimitsIn } from '../event-limits.ts';
 import type { HeldBackEvent } from '../held-events.ts';
 import type { TestedRole } from '../tested-role.ts';

@@ -14,7 +14,7 @@ import { reason } from '../../../../properties/results/reasons/index.ts';
 import { type Remark, remark } from '../../../../properties/results/remarks/index.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
-import { changesText } from '../../engine/narration.ts';
+import { changesText } from '../../../../sims/generic/narration.ts';
 import { type HistoryEntry, logPositionText } from '../joint/histories.ts';
 import type { ShownStep } from '../joint/judged-order.ts';
 import type { JointOutcome, JointVerdicts } from '../joint/verdicts.ts';

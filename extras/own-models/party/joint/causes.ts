@@ -7,10 +7,10 @@
  * network that `repeats` duplicates messages, and one that `redelivers` may deliver any earlier message again.
  */
 import { Chart } from '../../../../model/system/chart.ts';
+import { maySendAfter } from '../../../../model/system/compiler/further-sends.ts';
 import { eventText } from '../../../../model/system/data.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import type { PartyEvent } from '../../../../model/system/model.ts';
-import { maySendAfter } from '../../system/further-sends.ts';
 import { comparedText } from '../json-form.ts';
 import { type Histories, type HistoryEntry, logPositionText, type PartyHistory } from './histories.ts';
 

@@ -6,6 +6,11 @@
  * `bundleOf` packs the events of a step that an observer handles. A claim with `needsEvent` is exercised only if its observer gets an event. `within`
  * is the author's condition that bounds a search.
  */
+
+import type { MachineState } from '../../../../model/system/compiler/machine-state.ts';
+import { bundleOf, type ObservedStep } from '../../../../model/system/compiler/observed-events.ts';
+import { type Observer, PENDING, VIOLATED } from '../../../../model/system/compiler/observer.ts';
+import { notingReads } from '../../../../model/system/compiler/when-reads.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import {
   type ModelProperty,
@@ -15,10 +20,6 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../../model/system/model.ts';
-import type { MachineState } from '../../system/machine-state.ts';
-import { bundleOf, type ObservedStep } from '../../system/observed-events.ts';
-import { type Observer, PENDING, VIOLATED } from '../../system/observer.ts';
-import { notingReads } from '../../system/when-reads.ts';
 import { comparedText } from '../json-form.ts';
 import type { HistoryEntry } from './histories.ts';
 import { type LoggedGlobalState, LogMissing } from './logged-world.ts';

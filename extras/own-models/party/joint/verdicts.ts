@@ -8,11 +8,11 @@
  */
 
 import { modelPropertiesOf } from '../../../../model/system/claims.ts';
+import { eventTypesOf } from '../../../../model/system/compiler/observed-events.ts';
+import { chartsOf, observersOf } from '../../../../model/system/compiler/observed-parties.ts';
+import type { Observer } from '../../../../model/system/compiler/observer.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import type { ModelProperty } from '../../../../model/system/model.ts';
-import { eventTypesOf } from '../../system/observed-events.ts';
-import { chartsOf, observersOf } from '../../system/observed-parties.ts';
-import type { Observer } from '../../system/observer.ts';
 import { Causes, missingLogText, receivedMessageText } from './causes.ts';
 import type { Histories, HistoryEntry } from './histories.ts';
 import { JudgedOrder, SHOWN_STEPS, type ShownStep } from './judged-order.ts';

@@ -8,20 +8,19 @@ import unfenced from '../../../../examples/systems/lease-unfenced.ts';
 import inMemory from '../../../../examples/systems/quorum-log-in-memory.ts';
 import partitioned from '../../../../examples/systems/three-phase-partitioned.ts';
 import { twoPhase } from '../../../../examples/systems/two-phase.ts';
-import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.ts';
-import type { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
 import { replay, simulate, verify } from '../../../../index.ts';
 import { parsed } from '../../../../model/input.ts';
 import { loadUserSystem } from '../../../../runs/extras/own-models/own-system.ts';
 import { systemFrom } from '../../../../runs/inputs/recorded-system.ts';
 import { systemNamed } from '../../../../runs/kinds/engines.ts';
+import { GenericExplorer } from '../../../../sims/generic/explorer.ts';
+import type { GenericSystem } from '../../../../sims/generic/system.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 
 const made = (system: object) => loadUserSystem('inline-system.ts', system) as GenericSystem;
 const right = twoPhase(3);
 const lossy = { ...right, network: { loses: true, repeats: true } };
-const example = (path: string) =>
-  import(new URL(`../../../extras/own-models/engine/${path}.mjs`, import.meta.url).href);
+const example = (path: string) => import(new URL(`../../../sims/generic/${path}.mjs`, import.meta.url).href);
 const late = (await example('timed-charge')).shop(49);
 const torn = (await example('pitfalls/send-then-write')).default;
 const WRONG = { hasty: twoPhase(3, 2), lossy, unfenced, partitioned, inMemory, late, torn };

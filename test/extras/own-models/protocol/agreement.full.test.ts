@@ -1,8 +1,8 @@
 /** `sim` against `verify`, on protocols that are generated. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { GENERIC_SCENARIOS, type GenericScenario } from '../../../../extras/own-models/engine/scenario.ts';
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
+import { GENERIC_SCENARIOS, type GenericScenario } from '../../../../sims/generic/scenario.ts';
 import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 import { sizeOf } from '../../../search.ts';
 import { finished } from '../../../sims/systems/delegation/fixture.ts';

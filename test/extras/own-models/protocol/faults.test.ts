@@ -1,7 +1,6 @@
 /** What a protocol of one's own declares strikes where it is enabled, is counted, and is never passed over in silence. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { GENERIC_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import {
   every,
   type ProtocolDefinition,
@@ -15,6 +14,7 @@ import { checksOf } from '../../../../reports/index.ts';
 import { exitCode } from '../../../../runs/exit-code.ts';
 import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
+import { GENERIC_SCENARIOS } from '../../../../sims/generic/scenario.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
 import { searchCampaign } from '../../../../sims/run/campaign/search-campaign.ts';
 import { recordedSteps } from '../../../../sims/run/failures/failure.ts';

@@ -1,7 +1,6 @@
 /** A protocol of one's own over every schedule, and the same in time. */
 
 import { describe, expect, it } from 'vitest';
-import { GENERIC_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import {
   atLeast,
   every,
@@ -15,6 +14,7 @@ import { type Parsed, parsed } from '../../../../model/input.ts';
 import { loadUserModelFile } from '../../../../runs/extras/own-models/own-file.ts';
 import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
+import { GENERIC_SCENARIOS } from '../../../../sims/generic/scenario.ts';
 import { failingRunsOf } from '../../../../sims/run/campaign/block-result.ts';
 import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 import { runUntilViolated } from '../../../../sims/run/campaign/run-blocks.ts';

@@ -7,7 +7,6 @@ import { MUTATIONS } from '../../../../model/composite/mutations.ts';
 import { type ClaimAnswer, isKept } from '../../../../properties/results/result.ts';
 import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
 import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
-import { GENERIC_SEARCHES } from '../../../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { MAX_STATES } from '../../../../runs/library/compare-options.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
@@ -48,7 +47,6 @@ function claimsOf(name: string, definition?: object): Promise<readonly ClaimAnsw
     lanes: 1,
     stop: () => false,
     progress: () => {},
-    generic: GENERIC_SEARCHES.comparison,
   };
   return answerClaims(compositePlan(inThisThread(), [REFERENCE, draftFrom(name, definition)], options).claims, options);
 }

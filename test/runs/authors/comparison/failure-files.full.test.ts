@@ -8,14 +8,12 @@ import { CHANGED, type SeparatingSchedule } from '../../../../properties/results
 import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
 import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
 import { failureFilesIn } from '../../../../runs/authors/comparison/failure-files.ts';
-import { GENERIC_SEARCHES } from '../../../../runs/extras/own-models/searches.ts';
+import { genericRuns } from '../../../../runs/authors/comparison/generic/searches.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { boundsFrom } from '../../../../runs/inputs/exploration.ts';
 import type { DraftInput } from '../../../../runs/library/given.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { KNOWN } from '../../../known.ts';
-
-const { comparison } = GENERIC_SEARCHES;
 
 /** Any role moves a draft to the generic engine. */
 const ROLE = { roles: { bystander: { machine: createMachine({}) } } };
@@ -31,7 +29,6 @@ const optionsUnder = (allow: string) => ({
   lanes: 1,
   stop: () => false,
   progress: () => {},
-  generic: comparison,
 });
 
 async function expectReplays(
@@ -62,6 +59,6 @@ test.each([
 test('the seeded runs of a draft with roles under --allow', KNOWN, async () => {
   const definition = { ...RELEASING, ...ROLE };
   const drafts = [REFERENCE, draftFrom('wrong.ts', definition)] as const;
-  const { violations } = await comparison.seededRuns(drafts, optionsUnder('log-outage')).run(CHANGED, ['T1']);
+  const { violations } = await genericRuns(drafts, optionsUnder('log-outage')).run(CHANGED, ['T1']);
   await expectReplays(violations[0]?.run, definition, { extends: 'reference', ...ROLE });
 });

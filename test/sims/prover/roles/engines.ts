@@ -1,16 +1,16 @@
 /** What the prover and the generic engine say of the same draft. The generic engine uses none of the prover's tables or steps. */
 
-import { provableWithRoles } from '../../../../extras/own-models/drafts-with-roles/provable.ts';
-import { systemOfSearch } from '../../../../extras/own-models/drafts-with-roles/searches.ts';
-import { verifyingGeneric } from '../../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { judgeWithOneCheck } from '../../../../runs/authors/judge/judge.ts';
 import { proofCheck } from '../../../../runs/authors/judge/proof-checks.ts';
+import { verifyingGeneric } from '../../../../sims/generic/verification.ts';
 import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { withEveryBudgetSetTo } from '../../../../sims/systems/composite/proved/faults.ts';
+import { provableWithRoles } from '../../../../sims/systems/open-composite/provable.ts';
+import { systemOfSearch } from '../../../../sims/systems/open-composite/searches.ts';
 import { allowing } from '../proofs.ts';
 
 export const CLAIMS: readonly PropertyId[] = ['T1', 'NoSplit', 'NO-TIMEOUT-RELEASE', 'T2'];

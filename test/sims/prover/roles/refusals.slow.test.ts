@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
 import { check } from '../../../../checker/check.ts';
-import { draftForProof } from '../../../../extras/own-models/drafts-with-roles/provable.ts';
 import { branchesOf, outputs } from '../../../../index.ts';
 import { tablesFileOf } from '../../../../model/composite/tables-file.ts';
 import { MachineRefused } from '../../../../model/machine/machine-refused.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
+import { draftForProof } from '../../../../sims/systems/open-composite/provable.ts';
 import { type AnyStates, type Edit, edited } from '../../../drafts/edited.ts';
 import { type Choices, draftWith, logOfRoles } from './drafts.ts';
 import { brokenAmong, CLAIMS, proofOf } from './engines.ts';

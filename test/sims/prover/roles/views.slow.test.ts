@@ -1,18 +1,18 @@
 /** The generic engine is the oracle of the tables: each child of each state that it reaches has a view with the same chart states. */
 import { expect, test } from 'vitest';
-import { draftForProof } from '../../../../extras/own-models/drafts-with-roles/provable.ts';
-import { systemOfSearch } from '../../../../extras/own-models/drafts-with-roles/searches.ts';
-import { Space } from '../../../../extras/own-models/engine/space.ts';
-import { possibleStepsAt } from '../../../../extras/own-models/engine/walk.ts';
 import type { CalledRoles } from '../../../../model/composite/called-roles.ts';
 import { statePathOfKey } from '../../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { CompleteTable } from '../../../../model/machine/complete-table.ts';
 import { MachineRefused } from '../../../../model/machine/machine-refused.ts';
+import { Space } from '../../../../sims/generic/space.ts';
+import { possibleStepsAt } from '../../../../sims/generic/walk.ts';
 import type { Problem } from '../../../../sims/prover/problem.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { withEveryBudgetSetTo } from '../../../../sims/systems/composite/proved/faults.ts';
 import { actWithEveryKindOfChild, problemsOf } from '../../../../sims/systems/composite/proved/problems.ts';
+import { draftForProof } from '../../../../sims/systems/open-composite/provable.ts';
+import { systemOfSearch } from '../../../../sims/systems/open-composite/searches.ts';
 import { invariantOf } from '../proofs.ts';
 import { type Choices, draftWith } from './drafts.ts';
 import { boundsOf } from './engines.ts';

@@ -1,9 +1,6 @@
 /** Holds every engine to the table: a modelled value changes what the engine sees, and an irrelevant one does not. */
 
 import { describe, expect, test } from 'vitest';
-import { GenericCompositeSystem, scenariosFor } from '../../../../extras/own-models/drafts-with-roles/system.ts';
-import { verifyingGenericDraft } from '../../../../extras/own-models/drafts-with-roles/verification.ts';
-import { GENERIC_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type CompositeSwitchName, SWITCH_NAMES, SWITCHES } from '../../../../model/composite/switches.ts';
 import { verificationOfComposite } from '../../../../runs/authors/verification/composite.ts';
@@ -11,6 +8,7 @@ import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
+import { GENERIC_SCENARIOS } from '../../../../sims/generic/scenario.ts';
 import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
 import { ALL_FAIRNESS_ASSUMPTIONS } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
@@ -29,6 +27,8 @@ import {
   whyNotJudged,
 } from '../../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
+import { GenericCompositeSystem, scenariosFor } from '../../../../sims/systems/open-composite/system.ts';
+import { verifyingGenericDraft } from '../../../../sims/systems/open-composite/verification.ts';
 import { UNINTERRUPTED } from '../../../runs/authors/control.ts';
 import { allowing, attemptOn, named } from '../../prover/proofs.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
 import { always, type CreateParty, checkPartyLog, defineSystem, testParty } from '../../../../../index.ts';
 import type { GlobalStateView } from '../../../../../model/system/model.ts';
-import { send } from '../../engine/fixture.ts';
+import { send } from '../../../../sims/generic/fixture.ts';
 
 type Counting = { readonly context: { readonly count: number } };
 

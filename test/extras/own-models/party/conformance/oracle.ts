@@ -7,8 +7,8 @@ import { PartyRun } from '../../../../../extras/own-models/party/conformance/run
 import { comparedText } from '../../../../../extras/own-models/party/json-form.ts';
 import { PartyMachine } from '../../../../../extras/own-models/party/model-party.ts';
 import { TestedRole } from '../../../../../extras/own-models/party/tested-role.ts';
-import { systemPieces } from '../../../../../extras/own-models/system/pieces.ts';
-import { systemModel } from '../../../../../extras/own-models/system/system-model.ts';
+import { systemPieces } from '../../../../../model/system/compiler/pieces.ts';
+import { systemModel } from '../../../../../model/system/compiler/system-model.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../../model/system/definition.ts';
 import { isSystem } from '../../../../../model/system/definition-schema.ts';
 import { type BehaviourReaction, SystemRefused } from '../../../../../model/system/model.ts';

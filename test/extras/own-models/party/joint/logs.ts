@@ -8,7 +8,7 @@ import type { Stimulus } from '../../../../../extras/own-models/party/stimulus.t
 import { always, type RoleDefinition, type SystemDefinition } from '../../../../../model/system/definition.ts';
 import type { GlobalStateView, PartyEvent } from '../../../../../model/system/model.ts';
 import { SeededChoices } from '../../../../../sims/run/choices.ts';
-import { send } from '../../engine/fixture.ts';
+import { send } from '../../../../sims/generic/fixture.ts';
 
 export type Logs = Record<string, object[]>;
 
