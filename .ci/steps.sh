@@ -62,6 +62,13 @@ lint_and_types() {
   npm run -s types
 }
 
+types_of_core() {
+  mkdir "$work/core"
+  tar --exclude=./{extras,package,node_modules,dist,.git,.finality,'.built-*'} -cf - . | tar -C "$work/core" -xf -
+  ln -s "$PWD/node_modules" "$work/core/node_modules"
+  (cd "$work/core" && npm run -s types)
+}
+
 # main_job [WRAPPER]: `npm start` must print each line that the README's first screen shows of it.
 main_job() {
   "$@" npm start >"$work/start.txt" 2>&1 || { cat "$work/start.txt"; return 1; }

@@ -4,6 +4,7 @@
  * change of ours touches; and what the harness adds to a call over stdio, beside the same child asked with nothing in between.
  * Both sides take turns, and processor time counts, so that a busy machine shows little. Prints JSON.
  */
+import '../package/parts.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -19,7 +20,7 @@ import { SAGA } from '../extras/sagas/conformance/role.ts';
 import { runConformance } from '../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../runs/library/conformance-plan.ts';
 import type { RoleName } from '../runs/library/target.ts';
-import { ROLES } from '../runs/roles.ts';
+import { allRoles } from '../runs/roles.ts';
 import { searchOf } from '../test/conformance/sink/suite.ts';
 import { builtin, suiteOn } from '../test/conformance/wrapped.ts';
 
@@ -114,7 +115,7 @@ async function calls(folder: string): Promise<object> {
 /** Wall-clock time, with default options. */
 async function defaultRuns(): Promise<object> {
   const figures: Record<string, object> = {};
-  for (const { name, generator, mutants = [] } of ROLES) {
+  for (const { name, generator, mutants = [] } of allRoles()) {
     if (generator === undefined || !isWanted(name)) continue;
     const timed = async (target: string, options: ConformanceOptions = {}) => {
       const began = performance.now();
@@ -155,7 +156,9 @@ async function sagasBetweenKills(): Promise<number> {
 }
 
 const named = process.argv.slice(2);
-const searched = ROLES.filter(({ generator }) => generator !== undefined).map(({ name }) => name);
+const searched = allRoles()
+  .filter(({ generator }) => generator !== undefined)
+  .map(({ name }) => name);
 const unknown = named.find((name) => !searched.includes(name));
 if (unknown !== undefined) throw new Error(`"${unknown}" is no role with a search. Those are ${searched.join(', ')}.`);
 

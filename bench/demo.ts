@@ -13,7 +13,7 @@ for (const name of named.length > 0 ? named : ['coordinator', 'node', 'postgres'
   const times = join(folder, 'times');
   const args =
     name === 'coordinator'
-      ? ['bin/finality.ts', 'test', name, 'builtin:reference', '--events', join(folder, 'record')]
+      ? ['package/finality.ts', 'test', name, 'builtin:reference', '--events', join(folder, 'record')]
       : ['examples/demo/run.ts', name, folder];
   const timed = ['-f', '%e %U %S', '-o', times, process.execPath, '--import', 'tsx', ...args];
   const { status, stdout, stderr, error } = spawnSync('/usr/bin/time', timed, { encoding: 'utf8' });

@@ -5,13 +5,14 @@
  * need PostgreSQL. The row `release` builds release 0.5.0, and `rightShop` and `wrongShop` 0.8.0, unless `--built FOLDER` names a built checkout of it.
  * `--only ROW` picks rows. Linux only. Prints JSON.
  */
+import '../package/parts.ts';
 import { readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { testEffects } from '../runs/extras/effects.ts';
+import { testEffects } from '../extras/effects/library/test-effects.ts';
+import { EXAMPLES, installExamples } from '../extras/effects/test/examples.ts';
 import { NOTICES } from '../runs/notices.ts';
-import { EXAMPLES, installExamples } from '../test/extras/effects/examples.ts';
 import { manyStatements, passedStatement, rounded, slowStart } from './support/applications.ts';
 import { backoff, twoDays } from './support/clock.ts';
 import { againstRelease } from './support/effects-of-release.ts';

@@ -95,7 +95,7 @@ const SECTIONS: readonly (readonly [title: string, note: string, rows: readonly 
 ];
 
 const scratch = mkdtempSync(join(tmpdir(), 'finality-costs-'));
-const command = fileURLToPath(new URL('../bin/finality.ts', import.meta.url));
+const command = fileURLToPath(new URL('../package/finality.ts', import.meta.url));
 
 function measure({ what, options }: Row): Measured {
   const args = [

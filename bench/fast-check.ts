@@ -6,8 +6,8 @@ import * as fc from 'fast-check';
 import { runSuite } from '../conformance/harness/runner/suite.ts';
 import type { CreateHooks } from '../conformance/kit/hooks/instance.ts';
 import { SINK_MUTANTS } from '../conformance/sink/builtin.ts';
+import { hooksSchedules, runSchedule, sinkSchedules } from '../package/fast-check.ts';
 import { checkWithoutThrowing } from '../runs/fast-check/details.ts';
-import { hooksSchedules, runSchedule, sinkSchedules } from '../runs/fast-check/index.ts';
 import { ConformanceRun } from '../runs/library/conformance.ts';
 import { MUTANTS, VARIANTS } from '../test/conformance/hooks/mutants.ts';
 

@@ -7,8 +7,8 @@ import { fileURLToPath } from 'node:url';
 
 /** A longer search is ended, which leaves a median below this as it is. */
 const MOST = 15;
-const FOLDER = fileURLToPath(new URL('../test/corpus/effects', import.meta.url));
-const { testEffects }: typeof import('../index.ts') = await import(process.argv[2] ?? '../index.ts');
+const FOLDER = fileURLToPath(new URL('../extras/effects/test/corpus/effects', import.meta.url));
+const { testEffects }: typeof import('../package/index.ts') = await import(process.argv[2] ?? '../package/index.ts');
 const caught: Record<string, Record<string, { steps?: unknown[] }>> = JSON.parse(
   readFileSync(`${FOLDER}/first-run.json`, 'utf8'),
 );

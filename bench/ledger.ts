@@ -8,13 +8,14 @@
  *
  * Run `npm run build` first. Needs Linux, Python, PostgreSQL and Redis, and for `stores` also MongoDB.
  */
+import '../package/parts.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { inCorpus } from '../test/corpus.ts';
 import { installIn } from '../test/installed.ts';
-import { serverFolder } from '../test/runs/extras/campaigns/postgres.ts';
+import { serverFolder } from '../test/postgres.ts';
 import { buildOfCommit } from './support/builds.ts';
 import { measureStores } from './support/hooks-on-stores.ts';
 import { measureStartedService } from './support/started-service.ts';

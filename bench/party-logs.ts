@@ -1,5 +1,5 @@
 /** The processor time in which the logs of two parties are judged, at 5,000 lines and at ten times as many. */
-import { type Logs, runsOf, TOKEN_GAME, verdictsOn } from '../test/extras/own-models/party/joint/logs.ts';
+import { type Logs, runsOf, TOKEN_GAME, verdictsOn } from '../extras/own-models/test/party/joint/logs.ts';
 
 const LINES = 5_000;
 

@@ -2,6 +2,7 @@
  * Draws drafts, and prints what became of them: `npm run bench -- random-drafts COUNT [SEED]`. It goes on after a contradiction, and
  * ends with exit code 1 if there was one.
  */
+import '../package/parts.ts';
 import * as fc from 'fast-check';
 import { type DrawnDraft, drawnDraft } from '../test/sims/prover/generated/drafts.ts';
 import { opinionsOn } from '../test/sims/prover/generated/engines.ts';

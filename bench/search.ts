@@ -3,6 +3,7 @@
  * and on the model-written faults whose `ROLE/BATCH/NAME` matches. Prints the first schedule that fails, and the share
  * of each batch that is caught. The mutants of the other roles are searched in `.ci/full`.
  */
+import '../package/parts.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,10 +12,10 @@ import { type CreateTarget, inProcessTarget } from '../conformance/harness/proce
 import { runSuite, type SuiteOptions } from '../conformance/harness/runner/suite.ts';
 import { mapInWorkerPool } from '../conformance/harness/search/pooled.ts';
 import { referenceSink } from '../conformance/sink/builtin.ts';
+import { BATCHES, variantOf } from '../package/test/conformance/model-written-programs.ts';
 import { roleFrom, withTarget } from '../runs/library/target.ts';
 import { programsMatching } from '../scripts/matching.ts';
 import { isLeftOut } from '../test/conformance/left-out.ts';
-import { BATCHES, variantOf } from '../test/conformance/model-written-programs.ts';
 import { PROGRAMS, targetOf } from '../test/conformance/programs.ts';
 import { EXPECTED } from '../test/conformance/sink/expected.ts';
 import { faultsOf, faultySink, BATCHES as SINKS } from '../test/conformance/sink/model-written-sinks.ts';

@@ -13,9 +13,9 @@ import pg from 'pg';
 import type { IssuedChild } from '../conformance/harness/simulated/issuer.ts';
 import { shellWord } from '../conformance/io/launch/shell.ts';
 import { readProcFile } from '../conformance/io/launch/tree.ts';
-import { ped } from '../test/conformance/kit/parties.ts';
-import { Servers } from '../test/extras/production/conformance/log/servers.ts';
-import { SIDECAR, Site, sidecarOf } from '../test/extras/production/sidecar/sidecars.ts';
+import { Servers } from '../extras/production/test/conformance/log/servers.ts';
+import { ped } from '../extras/production/test/kit/parties.ts';
+import { SIDECAR, Site, sidecarOf } from '../extras/production/test/sidecar/sidecars.ts';
 import { buildOfCommit } from './support/builds.ts';
 
 const { values, positionals } = parseArgs({

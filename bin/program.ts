@@ -14,7 +14,7 @@ import { secretHiderForArguments } from '../runs/secrets.ts';
 import { judges } from '../runs/store/judging-commands.ts';
 import { VERSION } from '../runs/version.ts';
 import { splitCommandLine } from './options/command-line.ts';
-import { COMMANDS, HELP_USE_CASES, type HelpUseCase, PURPOSE } from './options/command-list.ts';
+import { allCommands, HELP_USE_CASES, type HelpUseCase, PURPOSE } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
 import { escapeGitHubCommandsInOutput } from './output/runner-log.ts';
 import { printToStderr } from './output/terminal.ts';
@@ -58,7 +58,7 @@ async function program(asked: string | undefined): Promise<Command> {
       `Exit codes: 0 pass; 1 violated; 2 inconclusive; 3 target unusable; 64 usage;
 65 bad input or output; 70 internal error; 130 interrupted. More: COMMAND --help`,
     );
-  for (const [name, { task, description, load }] of Object.entries(COMMANDS)) {
+  for (const [name, { task, description, load }] of Object.entries(allCommands())) {
     const command = name === asked ? await load() : new Command(name);
     root.addCommand(command.description(description).helpGroup(task));
   }

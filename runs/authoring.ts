@@ -1,6 +1,5 @@
 /** The part of the package that a user's draft, protocol or system file may import. Every name here is public, so users' files depend on it. */
 
-export * from '../extras/own-models/protocol/model/definition.ts';
 export { type DraftDefinition, defineDraft, type MachineChange } from '../model/composite/draft-definition.ts';
 export type { GateDraftDefinition, SagaDraftDefinition } from '../model/family/definition.ts';
 export * as outputs from '../model/machine/draft-outputs.ts';

@@ -3,11 +3,11 @@
 import { ruleNamed } from '../conformance/harness/contract/rules.ts';
 import { ambiguity, CLAUSES, isClauseId, mutationRow } from '../model/registry/index.ts';
 import { isPropertyId, property } from '../properties/registry.ts';
-import { ROLE_RULES } from './role-rules.ts';
+import { roleRules } from './role-rules.ts';
 
 /** Returns the text of a clause, a rule of a contract, an ambiguity or a mutation, and undefined for any other id. */
 export function clauseText(id: string): string | undefined {
-  if (ROLE_RULES.has(id) || isClauseId(id)) return ROLE_RULES.get(id) ?? ruleNamed(id, {}).statement;
+  if (roleRules().has(id) || isClauseId(id)) return roleRules().get(id) ?? ruleNamed(id, {}).statement;
   return ambiguity(id)?.tension ?? mutationRow(id)?.mutation;
 }
 

@@ -5,27 +5,31 @@
 
 import { HOOK_RULES } from '../conformance/hooks/record/violation.ts';
 import { SINK_RULES } from '../conformance/sink/contract/rules.ts';
-import { AGENT_RULES } from '../extras/a2a/compensation-rules.ts';
-import { DELEGATOR_RULES } from '../extras/a2a/delegator/contract/rules.ts';
-import { EFFECTS_RULES } from '../extras/effects/check/rules/index.ts';
-import { PARTY_RULES } from '../extras/own-models/party/difference.ts';
-import { COORDINATOR_RULES } from '../extras/production/conformance/coordinator/contract.ts';
-import { LOG_RULES } from '../extras/production/conformance/log/contract/rules.ts';
-import { SYSTEM_RULES } from '../extras/production/conformance/system/rules.ts';
-import { SAGA_RULES } from '../extras/sagas/conformance/contract/rules.ts';
+import { addedByParts } from './parts.ts';
+import { ROLE_ORDER } from './role-names.ts';
 
-/** The text of each rule, by its id. If several roles have the same id, the last in this list wins. */
-export const ROLE_RULES: ReadonlyMap<string, string> = new Map(
-  [
-    EFFECTS_RULES,
-    PARTY_RULES,
-    HOOK_RULES,
-    SYSTEM_RULES,
-    COORDINATOR_RULES,
-    AGENT_RULES,
-    DELEGATOR_RULES,
-    SAGA_RULES,
-    LOG_RULES,
-    SINK_RULES,
-  ].flatMap((rules) => Object.entries(rules)),
-);
+/** If several roles have a rule with the same id, the first of them gives its text. */
+const PRECEDENCE = [...ROLE_ORDER, 'party', 'effects'] as const;
+
+export interface RoleRules {
+  readonly role: (typeof PRECEDENCE)[number];
+  /** The text of each rule, by its id. */
+  readonly rules: Readonly<Record<string, string>>;
+}
+
+const CORE_RULES: readonly RoleRules[] = [
+  { role: 'sink', rules: SINK_RULES },
+  { role: 'hooks', rules: HOOK_RULES },
+];
+
+let textsById: ReadonlyMap<string, string> | undefined;
+
+/** The text of each rule, by its id. */
+export function roleRules(): ReadonlyMap<string, string> {
+  textsById ??= new Map(
+    [...CORE_RULES, ...addedByParts<RoleRules>('rules')]
+      .sort((a, b) => PRECEDENCE.indexOf(b.role) - PRECEDENCE.indexOf(a.role))
+      .flatMap(({ rules }) => Object.entries(rules)),
+  );
+  return textsById;
+}

@@ -1,25 +1,37 @@
-/** Every role that can be tested. A new one is a folder in its extra, and a line in `role-named.ts` and in `role-rules.ts`. */
+/**
+ * Lists the roles that have a contract and fixed cases, such as `sink`. A test runner needs a role's cases synchronously, so `import()` cannot be used. The
+ * build treats this file's namespace imports like `import defer`: a role's modules run when the role is first asked for.
+ */
 
 import type { Role } from '../conformance/harness/role.ts';
-import { EFFECTS } from '../extras/effects/role.ts';
-import { PARTY } from '../extras/own-models/party/conformance/role.ts';
-import { ROLE_LOADERS } from './role-named.ts';
+import * as hooks from '../conformance/hooks/role.ts';
+import * as sink from '../conformance/sink/role.ts';
+import { addedByParts } from './parts.ts';
+import { ROLE_ORDER, type RoleName } from './role-names.ts';
 
-/** The role `effects` has no contract and no cases. Its program is only searched. */
-export * from '../extras/effects/role.ts';
-/** The role `party` gets its cases from the user's own model. */
-export * from '../extras/own-models/party/conformance/role.ts';
+export interface ListedRole {
+  readonly name: RoleName;
+  readonly load: () => Role;
+}
 
-export const ROLES: readonly Role[] = Object.values(ROLE_LOADERS).map((load) => load());
+const CORE_ROLES: readonly ListedRole[] = [
+  { name: 'sink', load: () => sink.SINK },
+  { name: 'hooks', load: () => hooks.HOOKS },
+];
 
-/** The JSON Schemas of the files that are targets, and of a party's wire and log, by role. */
-export const ROLE_FILES: Readonly<Record<string, () => object>> = Object.fromEntries([
-  [EFFECTS.name, EFFECTS.jsonSchema],
-  [PARTY.name, PARTY.jsonSchema],
-  ...ROLES.flatMap(({ name, file }) => (file?.jsonSchema === undefined ? [] : [[name, file.jsonSchema]])),
-]);
+const listedRoles = (): readonly ListedRole[] =>
+  [...CORE_ROLES, ...addedByParts<ListedRole>('roles')].sort(
+    (a, b) => ROLE_ORDER.indexOf(a.name) - ROLE_ORDER.indexOf(b.name),
+  );
+
+export const roleNames = (): readonly RoleName[] => listedRoles().map(({ name }) => name);
+
+export const allRoles = (): readonly Role[] => listedRoles().map(({ load }) => load());
+
+export const roleNamed = (name: string): Role | undefined =>
+  listedRoles()
+    .find((each) => each.name === name)
+    ?.load();
 
 /** The role that a command line means if it names none. */
-export const DEFAULT_ROLE: Role = ROLE_LOADERS.sink();
-
-export { roleNamed } from './role-named.ts';
+export const defaultRole = (): Role => sink.SINK;

@@ -1,6 +1,6 @@
 /** Renders `docs/generated/commands.md` from the list of commands and the help of each. `npm run generate -- pages` writes the page, and a test compares it. */
 import type { Command } from 'commander';
-import { COMMANDS } from '../bin/options/command-list.ts';
+import { allCommands } from '../bin/options/command-list.ts';
 
 const EXIT_CODES = `| exit code | meaning |
 | --- | --- |
@@ -52,7 +52,7 @@ function sectionsOf(command: Command, line: string): readonly string[] {
 }
 
 export async function commandsPage(): Promise<string> {
-  const listed = Object.entries(COMMANDS);
+  const listed = Object.entries(allCommands());
   const rows = listed.map(([name, { description }]) => `| [\`${name}\`](#finality-${name}) | ${description} |`);
   const table = ['| command | what it does |', '| --- | --- |', ...rows].join('\n');
   const flags = await Promise.all(listed.map(async ([name, { load }]) => sectionsOf(await load(), `finality ${name}`)));

@@ -1,7 +1,7 @@
 /**
  * Renders the last section of `docs/generated/coverage.md`. For each clause of the groups COO (the coordinator), CMP (compensation), JOIN (which children must
  * take effect), COD (error codes) and SEC (security), the table names a mutant that violates it and the case of `finality test coordinator` that catches that,
- * or has a string that says why none can. test/extras/production/conformance/coordinator/suite.slow.test.ts runs every mutant of the table.
+ * or has a string that says why none can. extras/production/test/conformance/coordinator/suite.slow.test.ts runs every mutant of the table.
  */
 
 /** A mutant that breaks the clause, the case that fails, and the clause that is reported if that is another one. */

@@ -8,7 +8,7 @@ import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/reg
 import type { DocumentPrefix } from '../properties/clauses-without-check.ts';
 import { type Coverage, coverageOf, documentOf } from '../runs/review/clause-coverage.ts';
 import { knownViolationName, needsWitness, whyUnnoticed, witnessesOf } from '../runs/review/clause-witnesses.ts';
-import { ROLES } from '../runs/roles.ts';
+import { allRoles } from '../runs/roles.ts';
 import { coordinatorSection } from './coordinator-coverage.ts';
 
 interface ClauseRow {
@@ -22,7 +22,7 @@ interface ClauseRow {
   readonly noticed: string;
 }
 
-const CASES = ROLES.flatMap(({ cases }) => cases);
+const CASES = allRoles().flatMap(({ cases }) => cases);
 
 const DOCUMENTS: Readonly<Record<DocumentPrefix, string>> = {
   CEF: 'composite execution finality',

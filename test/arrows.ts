@@ -21,11 +21,45 @@ const ARROWS_OF_EXTRAS: Readonly<Record<string, readonly string[]>> = {
   'extras/spin': ENGINES,
 };
 
-const BELOW_RUNS = [...CORE, ...Object.keys(ARROWS_OF_EXTRAS)];
-const PRODUCT = [...BELOW_RUNS, 'runs', 'bin', 'index.ts'];
+const WHOLE_CORE = [...CORE, 'runs', 'bin', 'index.ts'];
+
+/** The further extras that the library and the commands of an extra use. `check` reads the logs of parties, and `export` reads traces. */
+const USED_BY_ADAPTERS: Readonly<Record<string, readonly string[]>> = {
+  a2a: [],
+  campaigns: [],
+  effects: [],
+  incidents: ['extras/sagas', 'extras/own-models/library'],
+  'own-models': ['extras/incidents/library'],
+  production: ['extras/production/conformance'],
+  sagas: [],
+  spin: ['extras/incidents'],
+};
+
+export const EXTRAS: readonly string[] = Object.keys(USED_BY_ADAPTERS);
+
+/** An extra's *adapters* join it to the core's library and command, so they lie above both. */
+const ADAPTERS = ['library', 'commands', 'model-part.ts', 'part.ts'];
+
+const ARROWS_OF_ADAPTERS: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  Object.entries(USED_BY_ADAPTERS).flatMap(([extra, used]) =>
+    ADAPTERS.map((adapter, index) => [
+      `extras/${extra}/${adapter}`,
+      [
+        ...(adapter === 'library' ? [...CORE, 'runs'] : WHOLE_CORE),
+        `extras/${extra}`,
+        ...ADAPTERS.slice(0, index).map((lower) => `extras/${extra}/${lower}`),
+        ...used,
+      ],
+    ]),
+  ),
+);
+
+const PRODUCT = [...WHOLE_CORE, ...Object.keys(ARROWS_OF_EXTRAS), ...Object.keys(ARROWS_OF_ADAPTERS), 'package'];
+const TESTS = ['test', 'package/test', ...EXTRAS.map((extra) => `extras/${extra}/test`)];
+const BESIDE_TESTS = ['checker', 'scripts', 'examples'];
 
 /** The top folders of the product's source. */
-export const SOURCE_FOLDERS: readonly string[] = [...FIRST_FLOOR, 'conformance', 'extras', 'runs', 'bin'];
+export const SOURCE_FOLDERS: readonly string[] = [...FIRST_FLOOR, 'conformance', 'runs', 'bin', 'extras', 'package'];
 
 /** Code that the rules do not read: users copy it, or a tool reads it. */
 export const OUTSIDE_THE_RULES: RegExp = /^(examples\/|starters\/|vitest\.config\.ts$)/;
@@ -44,15 +78,18 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'conformance/harness': [...ENGINES, 'conformance/io', 'conformance/kit'],
   'conformance/sink': BELOW_SUITES,
   'conformance/hooks': [...BELOW_SUITES, 'conformance/sink'],
+  runs: CORE,
+  'index.ts': [...CORE, 'runs'],
+  bin: WHOLE_CORE,
   ...ARROWS_OF_EXTRAS,
-  runs: [...BELOW_RUNS, 'index.ts'],
-  'index.ts': [...BELOW_RUNS, 'runs'],
-  bin: PRODUCT,
-  scripts: PRODUCT,
-  test: [...PRODUCT, 'checker', 'scripts', 'examples'],
+  ...ARROWS_OF_ADAPTERS,
+  package: PRODUCT,
+  scripts: WHOLE_CORE,
+  ...Object.fromEntries(TESTS.map((tests) => [tests, [...PRODUCT, ...TESTS, ...BESIDE_TESTS]])),
+  test: [...WHOLE_CORE, ...BESIDE_TESTS],
   /** Generators and benchmarks run the programs and fixtures of the tests. No test imports them. */
-  'scripts/generate': [...PRODUCT, 'scripts', 'examples', 'test'],
-  bench: [...PRODUCT, 'scripts', 'examples', 'test'],
+  'scripts/generate': [...PRODUCT, 'scripts', 'examples', ...TESTS],
+  bench: [...PRODUCT, 'scripts', 'examples', ...TESTS],
 };
 
 /** The innermost of these folders or files that has the path. */
@@ -84,16 +121,19 @@ const EDGES = [
   'runs',
   'bin',
   'index.ts',
-  'test',
+  ...Object.keys(ARROWS_OF_ADAPTERS),
+  'package',
+  ...TESTS,
   'scripts',
   'bench',
 ];
-/** These lie above the extras only because they are lists of them, or use those lists. */
+/** These lie in `runs/` only because they are lists to which the extras add, or use those lists. */
 const PURE_IN_RUNS = [
   'runs/authoring.ts',
   'runs/authors',
   'runs/kinds/definitions.ts',
   'runs/kinds/engines.ts',
+  'runs/parts.ts',
   'runs/workers',
 ];
 
@@ -160,21 +200,3 @@ export const FLOORS_OF_HOOKS: readonly string[] = [
   'cases',
   'schedules',
 ].map((name) => `conformance/hooks/${name}`);
-
-/** The only files of the product outside the folders named `extras` that may import from those folders. */
-export const LISTS: readonly string[] = [
-  'index.ts',
-  'runs/authoring.ts',
-  'runs/fast-check/index.ts',
-  'runs/kinds/definitions.ts',
-  'runs/kinds/engines.ts',
-  'runs/kinds/index.ts',
-  'runs/library/testers.ts',
-  'runs/role-named.ts',
-  'runs/role-rules.ts',
-  'runs/roles.ts',
-  'bin/commands/adapters.ts',
-  'bin/options/command-list.ts',
-];
-
-export const isOfExtra = (path: string): boolean => /(^|\/)extras\//.test(path);

@@ -7,10 +7,17 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isInTestFolder } from '../scripts/checks/lanes.ts';
 import { SOURCE_FOLDERS } from './arrows.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-export const SOURCES = [...SOURCE_FOLDERS, 'examples/a2a', 'examples/coordinator', 'examples/demo', 'scripts/build'];
+export const SOURCES = [
+  ...SOURCE_FOLDERS,
+  'examples/a2a',
+  'examples/coordinator',
+  'examples/demo',
+  'scripts/build',
+].filter((folder) => existsSync(join(root, folder)));
 export const FILES = [
   'index.ts',
   'package.json',
@@ -23,12 +30,13 @@ const BUILT = '.built-';
 /** Milliseconds after which a build of other sources is removed: no test that still uses it is running then. */
 const STALE = 3_600_000;
 
-/** Every file but the READMEs counts, since a build also reads styles and settings. `tree` is the root of a repository. */
+/** Every file but the READMEs and the tests counts, since a build also reads styles and settings. `tree` is the root of a repository. */
 export function digestOfSources(tree: string = root): string {
   const sources = SOURCES.flatMap((folder) =>
     readdirSync(join(tree, folder), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && entry.name !== 'README.md')
-      .map(({ parentPath, name }) => relative(tree, join(parentPath, name))),
+      .map(({ parentPath, name }) => relative(tree, join(parentPath, name)))
+      .filter((path) => !isInTestFolder(path)),
   );
   const hash = createHash('sha256');
   for (const name of [...sources, ...FILES].sort()) hash.update(name).update(readFileSync(join(tree, name)));

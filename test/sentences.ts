@@ -5,12 +5,11 @@
  * A *key* names a row by a reason code, a rule or both, as in 'HOOK-RELEASE hooks/throws'. A fact that is not given matches any short text.
  */
 import { expect } from 'vitest';
-import { REASONS, type ReasonRow } from '../extras/effects/advice/causes.ts';
 import type { Circumstances } from '../properties/results/reasons/hooks.ts';
 import { causeOfHooks } from '../reports/explanation/rules/hooks-causes.ts';
 import { ADVICE, type ExplanationRow, HARMS } from '../reports/explanation/rules/index.ts';
 
-type Facts = Readonly<Record<string, string | RegExp>>;
+export type Facts = Readonly<Record<string, string | RegExp>>;
 
 /** Without a bound, a sentence that begins with two facts takes minutes to fail on a long report. */
 const ANY_FACT = /[\s\S]{1,200}?/;
@@ -23,7 +22,7 @@ const sourceOf = (part: string | RegExp): string =>
 export const pattern = (texts: TemplateStringsArray, ...parts: readonly (string | RegExp)[]): RegExp =>
   new RegExp(String.raw(texts, ...parts.map(sourceOf)), 's');
 
-function filled(sentence: string | null, facts: Facts = {}): RegExp {
+export function filled(sentence: string | null, facts: Facts = {}): RegExp {
   if (!sentence) expect.fail('the row has no such sentence');
   for (const name of Object.keys(facts))
     if (!sentence.includes(`{${name}}`)) expect.fail(`{${name}} is not in: ${sentence}`);
@@ -41,11 +40,9 @@ function rowOf<Row extends ExplanationRow>(table: readonly Row[], key: string, w
   return table.find(fits) ?? expect.fail(`there is no row for ${key} ${JSON.stringify(wanted)}`);
 }
 
-const adviceOf = (key: string) => (REASONS as Readonly<Record<string, ReasonRow>>)[key] ?? rowOf(ADVICE, key);
-
 export const harmOf = (key: string, facts?: Facts): RegExp => filled(rowOf(HARMS, key).harm, facts);
-export const causeOf = (key: string, facts?: Facts): RegExp => filled(adviceOf(key).cause, facts);
-export const fixOf = (key: string, facts?: Facts): RegExp => filled(adviceOf(key).fix, facts);
+export const causeOf = (key: string, facts?: Facts): RegExp => filled(rowOf(ADVICE, key).cause, facts);
+export const fixOf = (key: string, facts?: Facts): RegExp => filled(rowOf(ADVICE, key).fix, facts);
 
 /** The cause of a failure of hooks follows from its circumstances alone, and its fix from its code and some of them. */
 export const causeAfter = (circumstances: Circumstances): RegExp => filled(causeOfHooks(circumstances));

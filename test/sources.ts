@@ -108,12 +108,12 @@ export function cycleThrough(source: Source, all: readonly Source[]): readonly s
 const BINDS = 'conformance/hooks/file/file.ts';
 
 /**
- * Hooks have a sink's requirements. The list of rules reads each role's, and fast-check draws the schedules of sinks and hooks.
+ * Hooks have a sink's requirements. The list of rules and the parts read each role's, and fast-check draws the schedules of sinks and hooks.
  * `compare --sink` runs the vectors of a change, which only sinks have.
  */
 export const isLent = (to: string, { path }: Source): boolean =>
-  (to === BINDS && path.startsWith('runs/')) ||
-  path === 'runs/role-rules.ts' ||
+  (to === BINDS && /^(runs|extras\/production\/library)\//.test(path)) ||
+  /^(runs\/role-rules|extras\/[^/]+\/part)\.ts$/.test(path) ||
   (to.startsWith('conformance/sink/change-vectors/') && path === 'runs/library/sink-on-vectors.ts') ||
   (/^conformance\/(sink|hooks)\//.test(to) && path.startsWith('runs/fast-check/')) ||
   (to === 'conformance/sink/requirements.ts' && path.startsWith('conformance/hooks/'));

@@ -4,18 +4,16 @@
  */
 import { describe, expect, test } from 'vitest';
 import { isClauseId } from '../model/registry/index.ts';
+import { isInTestFolder } from '../scripts/checks/lanes.ts';
 import {
   ARROWS,
   ARROWS_OF_ENGINES,
   engineOf,
   FLOORS_OF_HOOKS,
   innermostOf,
-  isOfExtra,
   isPure,
-  LISTS,
   layerOf,
   MACHINE_FOLDERS,
-  SOURCE_FOLDERS,
 } from './arrows.ts';
 import { code, cycleThrough, imports, isLent, type Source, sources, target } from './sources.ts';
 
@@ -39,7 +37,8 @@ const ROLE_FOLDERS = [
   'extras/production/conformance/system',
   'extras/sagas/conformance',
 ];
-const LISTS_OF_ROLES = ['runs/roles.ts', 'runs/role-named.ts'];
+/** The core's list, and the adapters of an extra. */
+const LISTS_ROLES = /^(runs\/roles\.ts$|extras\/[^/]+\/(part\.ts$|library\/|commands\/))/;
 
 /** What `reports/` may import: what results look like, but not what makes a verdict. */
 const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
@@ -58,6 +57,9 @@ const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[]
 
 /** Files outside the model that may name a type of XState: where a table's events are looked up. */
 const XSTATE_TYPES: readonly string[] = ['scripts/machine-pictures.ts', 'sims/composite/compiled-draft.ts'];
+
+const WITH_FAST_CHECK =
+  /^((bench|scripts\/(checks|stryker)|runs\/fast-check)\/|package\/fast-check\.ts$|extras\/[^/]+\/library\/schedules\.ts$)/;
 
 const BANNED = [
   /\bMath\.random\b/,
@@ -166,6 +168,11 @@ const RULES: readonly Rule[] = [
       file('extras/production/log/a.ts', `import { TcpProxy } from '../conformance/tcp-proxy.ts';`),
       file('extras/production/log/a.ts', `import { LOG } from '../conformance/log/role.ts';`),
       file('extras/a2a/a.ts', `import { VERSION } from '../../runs/version.ts';`),
+      file('runs/library/a.ts', `import type { SagaPlan } from '../../extras/sagas/model/plan.ts';`),
+      file('runs/a.ts', `import '../package/parts.ts';`),
+      file('bin/commands/a.ts', `import { sagaCommand } from '../../extras/incidents/commands/saga.ts';`),
+      file('test/a.ts', `import { SAGA } from '../extras/sagas/system/system.ts';`),
+      file('extras/sagas/model/a.ts', `import { SAGA_KIND } from '../library/kind.ts';`),
       file('bin/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
       file('index.ts', `export * from './test/sims/fixture.ts';`),
       file('scripts/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
@@ -178,30 +185,6 @@ const RULES: readonly Rule[] = [
       file('reports/a.ts', `import { type MainResult, type Other } from '../properties/results/result.ts';`),
       file('sims/a.ts', `import { T1 } from '../properties/composite/t1.ts';`),
       file('extras/incidents/a.ts', `import { SAGA } from '../sagas/system/system.ts';`),
-    ],
-  },
-  {
-    name: 'only the lists import an extra',
-    because: 'the core must work once the folders named `extras` and their lines in the lists are deleted',
-    offences: (source) =>
-      innermostOf(SOURCE_FOLDERS, source.path) === undefined || isOfExtra(source.path) || LISTS.includes(source.path)
-        ? []
-        : imports(source)
-            .flatMap((each) => target(source, each) ?? [])
-            .filter(isOfExtra)
-            .map((to) => `imports ${to}`),
-    offenders: [
-      file('runs/library/a.ts', `import { SAGA } from '../../extras/sagas/system/system.ts';`),
-      file('runs/library/a.ts', `import type { SagaPlan } from '../../extras/sagas/model/plan.ts';`),
-      file('runs/kinds/a.ts', `export { SAGA_KIND } from '../extras/sagas/kind.ts';`),
-      file('runs/fast-check/a.ts', `import { sagaSchedules } from './extras/schedules.ts';`),
-      file('bin/commands/a.ts', `const saga = await import('./extras/saga.ts');`),
-    ],
-    fine: [
-      file('runs/kinds/index.ts', `import { SAGA_KIND } from '../extras/sagas/kind.ts';`),
-      file('runs/extras/sagas/a.ts', `import { SAGA } from '../../../extras/sagas/system/system.ts';`),
-      file('runs/library/a.ts', `import { modelKindOf } from '../kinds/index.ts';`),
-      file('test/a.ts', `import { SAGA } from '../extras/sagas/system/system.ts';`),
     ],
   },
   {
@@ -295,13 +278,13 @@ const RULES: readonly Rule[] = [
     name: 'a role under test is known by its definition only',
     because: 'a new role is a folder of its own and a line in the list of roles',
     offences: (source) =>
-      /^(test\/|bench\/|scripts\/generate\/|index\.ts$)/.test(source.path)
+      isInTestFolder(source.path) || /^(bench\/|scripts\/generate\/|package\/|index\.ts$)/.test(source.path)
         ? []
         : imports(source).flatMap((each) => {
             const to = target(source, each);
             const role = innermostOf(ROLE_FOLDERS, to ?? '');
             if (to === undefined || role === undefined || innermostOf(ROLE_FOLDERS, source.path) === role) return [];
-            const isListed = LISTS_OF_ROLES.includes(source.path) && to.endsWith('/role.ts');
+            const isListed = LISTS_ROLES.test(source.path) && to.endsWith('/role.ts');
             return isListed || isLent(to, source) ? [] : [`imports ${to}`];
           }),
     offenders: [
@@ -317,23 +300,20 @@ const RULES: readonly Rule[] = [
     fine: [
       file('runs/roles.ts', `import { SINK } from '../conformance/sink/role.ts';`),
       file('conformance/sink/trial.ts', `import { Service } from '../harness/simulated/service.ts';`),
-      file('bin/commands/list.ts', `import { ROLES } from '../../runs/roles.ts';`),
+      file('bin/commands/list.ts', `import { allRoles } from '../../runs/roles.ts';`),
     ],
   },
   {
     name: 'the sidecar has no proxy',
     because: 'the proxy injects faults, and its port lets any local user into a store',
     offences: (source) =>
-      source.path.startsWith('runs/extras/sidecar/')
+      source.path.startsWith('extras/production/library/sidecar/')
         ? imports(source).flatMap((each) =>
             target(source, each) === 'extras/production/conformance/tcp-proxy.ts' ? ['imports the proxy'] : [],
           )
         : [],
     offenders: [
-      file(
-        'runs/extras/sidecar/a.ts',
-        `import { TcpProxy } from '../../../extras/production/conformance/tcp-proxy.ts';`,
-      ),
+      file('extras/production/library/sidecar/a.ts', `import { TcpProxy } from '../../conformance/tcp-proxy.ts';`),
     ],
   },
   {
@@ -351,7 +331,7 @@ const RULES: readonly Rule[] = [
     offences: (source) =>
       imports(source)
         .filter(({ from }) => from === 'xstate' || from.startsWith('xstate/') || from.startsWith('@xstate/'))
-        .filter(() => innermostOf([...MACHINE_FOLDERS, 'test'], source.path) === undefined)
+        .filter(() => !isInTestFolder(source.path) && innermostOf(MACHINE_FOLDERS, source.path) === undefined)
         .filter(({ typeOnly }) => !(typeOnly && XSTATE_TYPES.includes(source.path)))
         .map(({ from }) => `imports ${from}`),
     offenders: [
@@ -367,7 +347,7 @@ const RULES: readonly Rule[] = [
     name: 'zod is imported as a namespace',
     because: 'with `{ z }` the bundled command has its messages in fifty languages, and starts more slowly',
     offences: ({ path, text }) =>
-      path.startsWith('test/') ? [] : (/import (type )?\{[^}]*\} from 'zod';/.exec(text)?.slice(0, 1) ?? []),
+      isInTestFolder(path) ? [] : (/import (type )?\{[^}]*\} from 'zod';/.exec(text)?.slice(0, 1) ?? []),
     offenders: [file('sims/a.ts', `import { z } from 'zod';`), file('model/a.ts', `import type { z } from 'zod';`)],
     fine: [file('sims/a.ts', `import * as z from 'zod';`), file('sims/a.ts', `import type * as z from 'zod';`)],
   },
@@ -377,7 +357,7 @@ const RULES: readonly Rule[] = [
     offences: (source) =>
       imports(source)
         .filter((each) => /^(@?fast-check|runs\/fast-check\/|vitest)/.test(target(source, each) ?? each.from))
-        .filter(() => !/^(test|bench|scripts\/(checks|stryker)|runs\/fast-check)\//.test(source.path))
+        .filter(() => !isInTestFolder(source.path) && !WITH_FAST_CHECK.test(source.path))
         .filter(() => source.path !== 'bin/commands/main.ts')
         .map(({ from }) => `imports ${from}`),
     offenders: [
@@ -433,7 +413,8 @@ const RULES: readonly Rule[] = [
     name: 'no clock, no entropy, no locale, no inexact arithmetic',
     because: 'the same draft, scenario and tape give the same bytes on every machine and Node version',
     offences: ({ path, text }) =>
-      (/^(runs|bin|test|scripts|bench)\//.test(path) && !isPure(path)) ||
+      isInTestFolder(path) ||
+      (/^(runs|bin|scripts|bench|extras\/[^/]+\/(library|commands))\//.test(path) && !isPure(path)) ||
       [WALL_CLOCK, AMBIENT_WATCH, RARE_CLOCKS].includes(path)
         ? []
         : bannedCallsIn(code(text)),
@@ -475,7 +456,7 @@ const RULES: readonly Rule[] = [
     name: 'every clause that a source names exists',
     because: 'a comment that cites a clause is only as good as the clause',
     offences: ({ path, text }) =>
-      path.startsWith('test/') ? [] : [...(text.match(CLAUSE_LIKE) ?? [])].filter((id) => !isClauseId(id)),
+      isInTestFolder(path) ? [] : [...(text.match(CLAUSE_LIKE) ?? [])].filter((id) => !isClauseId(id)),
     offenders: [
       file('model/a.ts', '/** CEF-TIM-99: no such rule. */'),
       file('model/a.ts', '// CEF-ABC-01'),
@@ -503,21 +484,15 @@ describe('what the rules look at', () => {
   test('is the whole repository', () => {
     expect(all.length).toBeGreaterThan(100);
     const named = [
-      ...Object.keys(ARROWS),
+      ...Object.keys(ARROWS).filter((layer) => !/^extras\/[^/]+\/(library|commands|model-part\.ts)$/.test(layer)),
       ...Object.keys(ARROWS_OF_ENGINES),
       ...MACHINE_FOLDERS,
       ...ROLE_FOLDERS,
       ...FLOORS_OF_HOOKS,
     ];
     const hasSource = (folder: string) => all.some(({ path }) => innermostOf([folder], path) !== undefined);
-    expect(named.filter((folder) => !hasSource(folder))).toEqual([]);
-  });
-
-  test('has at most twelve lists, and each of them imports an extra', () => {
-    const importsExtra = (source: Source) => imports(source).some((each) => isOfExtra(target(source, each) ?? ''));
-    const lists = all.filter((source) => LISTS.includes(source.path) && importsExtra(source));
-    expect(lists.map(({ path }) => path).sort()).toEqual(LISTS.toSorted());
-    expect(LISTS.length).toBeLessThanOrEqual(12);
+    const mustExist = (folder: string) => hasSource('extras') || !/^(extras|package)\b/.test(folder);
+    expect(named.filter((folder) => mustExist(folder) && !hasSource(folder))).toEqual([]);
   });
 
   test('finds each import of a file, over lines, with and without names', () => {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { packInto } from './packed.ts';
 import { blocksOf, missingFrom, runBlocks } from './page-commands.ts';
-import { Postgres, serverFolder } from './runs/extras/campaigns/postgres.ts';
+import { Postgres, serverFolder } from './postgres.ts';
 import { harmOf } from './sentences.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));

@@ -1,13 +1,13 @@
-/** The rows of `npm run bench -- effects` about a server and its database: the store of test/extras/effects, at depth 1. */
+/** The rows of `npm run bench -- effects` about a server and its database: the store of extras/effects/test, at depth 1. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { FAULT_NAMES } from '../../conformance/harness/search/faults.ts';
-import { type EffectsOptions, testEffects } from '../../runs/extras/effects.ts';
+import { type EffectsOptions, testEffects } from '../../extras/effects/library/test-effects.ts';
 import { NOTICES } from '../../runs/notices.ts';
 
-const PROGRAMS = fileURLToPath(new URL('../../test/extras/effects/programs', import.meta.url));
+const PROGRAMS = fileURLToPath(new URL('../../extras/effects/test/programs', import.meta.url));
 const STORE = { ...JSON.parse(readFileSync(join(PROGRAMS, 'store.effects.json'), 'utf8')), cwd: PROGRAMS };
 
 export const rounded = (value: number): number => Math.round(100 * value) / 100;

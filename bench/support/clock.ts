@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { OlderFile } from '../../conformance/harness/effects-file/migration/older-schema.ts';
+import { testEffects } from '../../extras/effects/library/test-effects.ts';
 import { ScheduleRunner } from '../../extras/effects/search/runner.ts';
-import { testEffects } from '../../runs/extras/effects.ts';
-import { BASE, EXPIRY, EXPIRY_SHOP, twin } from '../../test/extras/effects/clock/files.ts';
-import { specOfOlder } from '../../test/extras/effects/older-files.ts';
+import { BASE, EXPIRY, EXPIRY_SHOP, twin } from '../../extras/effects/test/clock/files.ts';
+import { specOfOlder } from '../../test/conformance/harness/effects-file/older-files.ts';
 import { rounded } from './applications.ts';
 
 const PLAYS = 7;

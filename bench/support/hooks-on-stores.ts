@@ -11,7 +11,7 @@ import { loadavg } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { HooksOptions } from '../../conformance/harness/hooks-options.ts';
 import { type MongodbServer, startMongodb } from '../../test/conformance/hooks/one-verdict/mongodb-server.ts';
-import { Postgres } from '../../test/runs/extras/campaigns/postgres.ts';
+import { Postgres } from '../../test/postgres.ts';
 import { type Seconds, secondsOfNode, secondsText } from './seconds.ts';
 
 const SERVICE = 'node test/conformance/hooks/one-verdict/wallet/server.mjs';

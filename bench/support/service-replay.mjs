@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { isListening } from '../../conformance/io/address.ts';
 import { waitUntil } from '../../conformance/io/clock.ts';
 import { freePort } from '../../conformance/io/free-port.ts';
-import { Postgres, serverFolder } from '../../test/runs/extras/campaigns/postgres.ts';
+import { Postgres, serverFolder } from '../../test/postgres.ts';
 import { enterService } from './services.mjs';
 
 const START_MS = 60_000;

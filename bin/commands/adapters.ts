@@ -1,39 +1,39 @@
 /**
- * Lists what the extras add to the commands of the core, such as `finality explore` for a user's own model. `kind-adapter.ts` defines these adapters. Each is
+ * Finds what the extras add to the commands of the core, such as `finality explore` for a user's own model. `kind-adapter.ts` defines these adapters. Each is
  * imported only when its command runs, so that other commands start fast.
  */
 
 import type { ModelOptions } from '../../runs/library/tester.ts';
+import { addedByParts } from '../../runs/parts.ts';
 import type { KindAdapter } from './kind-adapter.ts';
 
-type Loaders = { readonly [Name in keyof KindAdapter]?: () => Promise<KindAdapter[Name]> };
-
-const OF_KINDS: Readonly<Record<string, Loaders>> = {
-  'own model': {
-    explore: async () => (await import('./extras/own-models/explore.ts')).OWN_EXPLORER,
-    show: async () => (await import('./extras/own-models/shown-system.ts')).describeOwnSystem,
-    mutate: async () => (await import('./extras/own-models/mutate-own.ts')).mutateOwn,
-  },
-};
-
 type WriteSkeleton = (language: string | undefined, file: string | undefined, options: ModelOptions) => void;
+type LoadersByRole = Readonly<Record<string, () => Promise<WriteSkeleton>>>;
 
-/** For `finality init`, by role: the starters that are made from the user's own model. */
-export const STARTERS_FROM_MODELS = new Map<string | undefined, () => Promise<WriteSkeleton>>([
-  ['party', async () => (await import('./extras/own-models/init-party.ts')).initParty],
-]);
-
-/** For `finality schema`. */
-export const SCHEMAS_OF_EXTRAS: Readonly<Record<string, () => Promise<object>>> = {
-  recovery: async () => (await import('../../extras/incidents/reports/json.ts')).recoveryJsonSchema(),
+export type CommandAdapters = { readonly [Name in keyof KindAdapter]?: () => Promise<KindAdapter[Name]> } & {
+  /** For `finality init`, by role: the starters that are made from the user's own model. */
+  readonly starters?: LoadersByRole;
 };
+
+export interface ListedSchema {
+  readonly name: string;
+  readonly jsonSchema: () => object;
+}
+
+const allAdapters = (): readonly CommandAdapters[] => addedByParts('adapters');
+
+export const startersFromModels = (): ReadonlyMap<string | undefined, LoadersByRole[string]> =>
+  new Map(allAdapters().flatMap(({ starters = {} }) => Object.entries(starters)));
+
+export const schemasOfExtras = (): Readonly<Record<string, () => object>> =>
+  Object.fromEntries(addedByParts<ListedSchema>('schemas').map(({ name, jsonSchema }) => [name, jsonSchema]));
 
 /** Asks each kind's adapter for this command in turn, until one takes the input. */
 export async function askAdaptersOfExtras<Name extends keyof KindAdapter, Answer>(
   command: Name,
   ask: (adapter: KindAdapter[Name]) => Answer | undefined | Promise<Answer | undefined>,
 ): Promise<Answer | undefined> {
-  for (const loaders of Object.values(OF_KINDS)) {
+  for (const loaders of allAdapters()) {
     const adapter = await loaders[command]?.();
     const answer = adapter && (await ask(adapter as KindAdapter[Name]));
     if (answer !== undefined) return answer;

@@ -7,7 +7,7 @@ import { Command } from 'commander';
 import { usageError } from '../../runs/input-error.ts';
 import type { Count } from '../../runs/inputs/documents.ts';
 import { DOCTOR_CALL_TIMEOUT, type DoctorOptions, doctor } from '../../runs/library/doctor.ts';
-import { ROLE_NAMES, type RoleName } from '../../runs/library/target.ts';
+import { type RoleName, roleNamesText } from '../../runs/library/target.ts';
 import { splitOffRole } from '../options/role.ts';
 import { withProgressAndInterrupt } from '../output/attended.ts';
 import { print, terminalColours } from '../output/terminal.ts';
@@ -21,7 +21,7 @@ interface Options extends DoctorOptions {
 export function doctorCommand(): Command {
   return new Command('doctor')
     .usage('[options] [role] <target>')
-    .argument('[role]', `what the target is: ${ROLE_NAMES}, party (default: sink)`)
+    .argument('[role]', `what the target is: ${roleNamesText()}, party (default: sink)`)
     .argument('[target]', 'stdio:"COMMAND", module:FILE, or builtin:reference')
     .option(
       '--call-timeout <ms>',

@@ -23,8 +23,8 @@ import { ASSUMPTIONS } from '../../properties/assumptions.ts';
 import type { AssumptionId } from '../../properties/property.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
 import { usageError } from '../../runs/input-error.ts';
-import { FAMILIES } from '../../runs/kinds/definitions.ts';
-import { ALL_LINT_RULES, FAMILY_DRAFTS, MODEL_KINDS } from '../../runs/kinds/index.ts';
+import { allFamilies } from '../../runs/kinds/definitions.ts';
+import { allLintRules, familyDrafts, modelKinds } from '../../runs/kinds/index.ts';
 import { coverageOf } from '../../runs/review/clause-coverage.ts';
 import {
   commandShowing,
@@ -33,11 +33,11 @@ import {
   whyUnnoticed,
   witnessesOf,
 } from '../../runs/review/clause-witnesses.ts';
-import { ROLE_RULES } from '../../runs/role-rules.ts';
-import { ROLES } from '../../runs/roles.ts';
+import { roleRules } from '../../runs/role-rules.ts';
+import { allRoles } from '../../runs/roles.ts';
 import { type Explanation, labelledSection } from '../output/explanation.ts';
 import { print } from '../output/terminal.ts';
-import { explainIdOfReport, IDS_OF_REPORTS } from './explained-ids.ts';
+import { explainIdOfReport, idsOfReports } from './explained-ids.ts';
 
 export function explainCommand(): Command {
   return new Command('explain')
@@ -58,7 +58,7 @@ export function explainCommand(): Command {
         const hint =
           near.length > 0
             ? `did you mean ${near.map((each) => each.id).join(', ')}?`
-            : `${nearestNameAdvice(id, IDS_OF_REPORTS)}; see also \`finality list clauses\``;
+            : `${nearestNameAdvice(id, idsOfReports())}; see also \`finality list clauses\``;
         throw usageError(`explain: nothing has the id "${id}"; ${hint}`);
       }
       print(
@@ -104,9 +104,9 @@ export function explain(text: string): Explanation | undefined {
 
 function explainIdOfSource(text: string): Explanation | undefined {
   const id = isPropertyId(text) ? text : idOfAlias(text).toUpperCase();
-  const statement = ROLE_RULES.get(id);
+  const statement = roleRules().get(id);
   if (statement !== undefined) {
-    const cases = ROLES.flatMap((role) => casesOf(role, id));
+    const cases = allRoles().flatMap((role) => casesOf(role, id));
     const lines = [`${id} (MUST, a rule of ${sourceOfRule(id)}): ${statement}`, ...labelledSection('judged by', cases)];
     return { id, lines, data: { level: 'MUST', statement, cases } };
   }
@@ -116,7 +116,8 @@ function explainIdOfSource(text: string): Explanation | undefined {
       ...EXPECTED_VERDICTS.filter(({ caughtBy }) => caughtBy.some(({ by }) => by === text)).map(
         ({ id: row }) => `${row} ${mutationRow(row)?.mutation ?? ''}`,
       ),
-      ...FAMILIES.flatMap(({ mutations }) => mutations)
+      ...allFamilies()
+        .flatMap(({ mutations }) => mutations)
         .filter(({ caughtBy }) => caughtBy.some((by) => by === text))
         .map(({ id: row, title }) => `${row} ${title}`),
     ];
@@ -136,7 +137,9 @@ function explainIdOfSource(text: string): Explanation | undefined {
   }
   const assumed = (Object.keys(ASSUMPTIONS) as AssumptionId[]).find((each) => each.toUpperCase() === id);
   if (assumed !== undefined) return assumptionExplanation(assumed);
-  const builtIn = MODEL_KINDS.flatMap(({ builtInProperties = [] }) => builtInProperties).find((each) => each.id === id);
+  const builtIn = modelKinds()
+    .flatMap(({ builtInProperties = [] }) => builtInProperties)
+    .find((each) => each.id === id);
   if (builtIn !== undefined) return { id, lines: [`${id}: ${builtIn.rule}`], data: { rule: builtIn.rule } };
   const row = clause(id) ?? definitionOfCode(id);
   if (row !== undefined) return clauseExplanation(row);
@@ -167,7 +170,9 @@ function explainIdOfSource(text: string): Explanation | undefined {
     ];
     return { id, lines, data: mutated };
   }
-  const own = FAMILIES.flatMap(({ mutations }) => mutations).find((each) => each.id === id);
+  const own = allFamilies()
+    .flatMap(({ mutations }) => mutations)
+    .find((each) => each.id === id);
   if (own !== undefined) return { id, lines: [`${id}: ${own.title}`, howToRunMutation(id)], data: own };
   const controlRow = control(id);
   if (controlRow === undefined) return undefined;
@@ -186,7 +191,7 @@ const casesOf = ({ cases }: Role, id: string): readonly string[] =>
   cases.filter(({ clauses }) => clauses.includes(id)).map((each) => `${each.id}: ${each.title}`);
 
 function howToRunMutation(id: string): string {
-  const drafts = FAMILY_DRAFTS.find(({ family }) => family.mutations.some((each) => each.id === id));
+  const drafts = familyDrafts().find(({ family }) => family.mutations.some((each) => each.id === id));
   if (drafts !== undefined)
     return `run it: finality sim FILE${drafts.extension} --draft ${drafts.family.reference.name}+${id}`;
   const table = `finality mutate --simulate --only ${id}`;
@@ -201,7 +206,7 @@ function clauseExplanation(row: Clause): Explanation {
   const { id } = row;
   const names = (clauses: readonly string[]) => clauses.includes(id);
   const { vectors, withoutCheck } = coverageOf(id);
-  const cases = ROLES.map((role) => ({ role: role.name, titles: casesOf(role, id) }));
+  const cases = allRoles().map((role) => ({ role: role.name, titles: casesOf(role, id) }));
   const isMustClause = needsWitness(id);
   /** A witness is a known way to violate the clause (`breach`), with the checks that catch it (`by`). */
   const witnesses = isMustClause ? witnessesOf(id) : [];
@@ -225,7 +230,9 @@ function clauseExplanation(row: Clause): Explanation {
     ),
     ...labelledSection(
       'lint rules',
-      ALL_LINT_RULES.filter((each) => names(each.clauses)).map((each) => `${each.id} (${each.level})`),
+      allLintRules()
+        .filter((each) => names(each.clauses))
+        .map((each) => `${each.id} (${each.level})`),
     ),
     ...labelledSection('vectors', vectors),
     ...cases.flatMap(({ role, titles }) => labelledSection(`cases at a real ${role}`, titles)),

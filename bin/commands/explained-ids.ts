@@ -6,25 +6,25 @@ import { REMARK_ADVICE } from '../../properties/results/remarks/advice/index.ts'
 import { nameInId, REMARKS } from '../../properties/results/remarks/index.ts';
 import { wrapped } from '../../reports/text/layout.ts';
 import { WARNINGS_OF_EDITS_WITHOUT_EFFECT } from '../../runs/inputs/drafts/file-details.ts';
-import { ROLE_RULES } from '../../runs/role-rules.ts';
-import { ROLES } from '../../runs/roles.ts';
+import { roleRules } from '../../runs/role-rules.ts';
+import { allRoles } from '../../runs/roles.ts';
 import { FAULTS as MODEL_FAULTS } from '../../sims/composite/faults.ts';
 import { type Explanation, labelledSection } from '../output/explanation.ts';
 
 type FaultTable = Readonly<Record<string, Pick<FaultKind, 'text'>>>;
 
 /** The tables of faults, by the command that injects them. One name may be in several tables. */
-const FAULT_TABLES: Readonly<Record<string, FaultTable>> = {
+const faultTables = (): Readonly<Record<string, FaultTable>> => ({
   'test effects': Object.fromEntries(FAULT_NAMES.map((name) => [name, faultNamed(name)])),
-  ...Object.fromEntries(ROLES.map(({ name, faults = {} }) => [`test ${name}`, faults])),
+  ...Object.fromEntries(allRoles().map(({ name, faults = {} }) => [`test ${name}`, faults])),
   'test --power-loss': POWER_FAULTS,
   'sim, verify, compare and prove': Object.fromEntries(MODEL_FAULTS.map(({ name, about }) => [name, { text: about }])),
-};
+});
 
-export const IDS_OF_REPORTS: readonly string[] = [
+export const idsOfReports = (): readonly string[] => [
   ...Object.keys(REMARKS),
-  ...ROLES.flatMap(({ cases }) => cases.map(({ id }) => id)),
-  ...Object.values(FAULT_TABLES).flatMap(Object.keys),
+  ...allRoles().flatMap(({ cases }) => cases.map(({ id }) => id)),
+  ...Object.values(faultTables()).flatMap(Object.keys),
 ];
 
 /** An id may have several meanings, such as a case of two roles, or a case that is named after its fault. */
@@ -59,10 +59,10 @@ function remarkNamed(id: string): Section | undefined {
 }
 
 const statementOf = (rule: string): string | undefined =>
-  ROLE_RULES.get(rule) ?? clause(rule)?.statement.replaceAll('**', '');
+  roleRules().get(rule) ?? clause(rule)?.statement.replaceAll('**', '');
 
 function casesNamed(id: string): readonly Section[] {
-  return ROLES.flatMap((role) =>
+  return allRoles().flatMap((role) =>
     role.cases
       .filter((each) => each.id === id)
       .map(({ title, clauses, hint }) => {
@@ -79,7 +79,7 @@ function casesNamed(id: string): readonly Section[] {
 }
 
 function faultsNamed(name: string): readonly Section[] {
-  const uses = Object.entries(FAULT_TABLES).flatMap(([command, table]) =>
+  const uses = Object.entries(faultTables()).flatMap(([command, table]) =>
     Object.hasOwn(table, name) ? [{ command, text: table[name]?.text }] : [],
   );
   if (uses.length === 0) return [];

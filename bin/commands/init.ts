@@ -10,23 +10,26 @@ import { usageError } from '../../runs/input-error.ts';
 import { pathInPackage } from '../../runs/inputs/examples.ts';
 import { refuseOptionsWithoutEffect } from '../../runs/library/given.ts';
 import type { ModelOptions } from '../../runs/library/tester.ts';
-import { DEFAULT_ROLE, ROLES } from '../../runs/roles.ts';
+import { allRoles, defaultRole } from '../../runs/roles.ts';
 import { writeNewFiles } from '../../runs/store/results.ts';
 import { splitOffRole } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
-import { STARTERS_FROM_MODELS } from './adapters.ts';
+import { startersFromModels } from './adapters.ts';
 import { initModule } from './init-module.ts';
 import { adviceForCommonJs, fileNameThatNodeRuns } from './init-names.ts';
 
 /** The roles that have a starter. For the others, an error names an example to copy from. */
-const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
+const rolesWithStarters = (): readonly string[] =>
+  allRoles()
+    .filter(({ starters }) => Object.keys(starters).length > 0)
+    .map(({ name }) => name);
 
 export function initCommand(): Command {
   return new Command('init')
     .usage('[options] [role] <language> [file]')
     .argument(
       '[role]',
-      `what to write: ${[...WITH_STARTERS, ...STARTERS_FROM_MODELS.keys()].join(', ')} (default: sink)`,
+      `what to write: ${[...rolesWithStarters(), ...startersFromModels().keys()].join(', ')} (default: sink)`,
     )
     .argument(
       '[language]',
@@ -61,7 +64,7 @@ Examples:
         const words = [first, second, third];
         if (module && (first !== 'hooks' || second !== 'typescript'))
           throw usageError('--module is only for `finality init hooks typescript`');
-        const writeSkeleton = await STARTERS_FROM_MODELS.get(first)?.();
+        const writeSkeleton = await startersFromModels().get(first)?.();
         if (writeSkeleton !== undefined) return writeSkeleton(second, third, options);
         refuseOptionsWithoutEffect(options, 'a starter that is no party', () => true);
         if (module) return initModule(third);
@@ -73,7 +76,7 @@ Examples:
         const starter = Object.hasOwn(starters, language) ? starters[language] : undefined;
         if (starter === undefined) {
           throw usageError(
-            WITH_STARTERS.includes(name)
+            rolesWithStarters().includes(name)
               ? `there is no starter in "${language}"; there is ${Object.keys(starters).join(', ')}`
               : `there is no starter for the role ${name}; examples/${name === 'system' ? 'demo has a system' : 'a2a has a program'} to copy from`,
           );
@@ -87,12 +90,12 @@ Examples:
         const copies = [[starter.file, file] as const, ...missing];
         writeNewFiles(copies.map(([from, to]) => [to, readFileSync(pathInPackage(`starters/${from}`), 'utf8')]));
         const target = starter.run.replace('FILE', file);
-        const as = target.startsWith('hooks:') ? DEFAULT_ROLE.name : name;
+        const as = target.startsWith('hooks:') ? defaultRole().name : name;
         const next = [
           ...adviceForCommonJs(file),
           ...(starter.needs === undefined ? [] : [`npm install ${starter.needs.join(' ')}`]),
           ...(starter.build === undefined ? [] : [starter.build.replace('FILE', file)]),
-          `${as === DEFAULT_ROLE.name ? 'finality doctor' : `finality doctor ${as}`} ${target}`,
+          `${as === defaultRole().name ? 'finality doctor' : `finality doctor ${as}`} ${target}`,
           `finality test ${as} ${target}`,
         ];
         const beside = others.length === 0 ? '' : `, beside ${others.map(([, to]) => to).join(', ')}`;

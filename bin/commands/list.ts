@@ -18,9 +18,9 @@ import { DOCUMENT_MUTATIONS } from '../../properties/lint/document-mutations.ts'
 import { ALL_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import { tableText } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';
-import { FAMILIES } from '../../runs/kinds/definitions.ts';
-import { ALL_LINT_RULES } from '../../runs/kinds/index.ts';
-import { ROLES } from '../../runs/roles.ts';
+import { allFamilies } from '../../runs/kinds/definitions.ts';
+import { allLintRules } from '../../runs/kinds/index.ts';
+import { allRoles } from '../../runs/roles.ts';
 import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { FAULTS, whyNotSimulated } from '../../sims/composite/faults.ts';
 import { allowItemSyntax } from '../../sims/systems/composite/model-checked/allow-option.ts';
@@ -102,9 +102,9 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
     about: 'the named cases of finality test, for --case',
     headings: ['case', 'role', 'what is done', 'clauses'],
     rows: () =>
-      ROLES.flatMap(({ name, cases }) => cases.map((each) => [each.id, name, each.title, each.clauses.join(' ')])),
+      allRoles().flatMap(({ name, cases }) => cases.map((each) => [each.id, name, each.title, each.clauses.join(' ')])),
     data: () =>
-      ROLES.flatMap(({ name, cases }) =>
+      allRoles().flatMap(({ name, cases }) =>
         cases.map(({ id, title, clauses, hint }) => ({ id, role: name, title, clauses, hint })),
       ),
   },
@@ -180,7 +180,7 @@ function rules() {
     changedBy: mutationsOf(name),
     about: RULES[name].about,
   }));
-  const ofOthers = FAMILIES.flatMap(({ prefix, of, rules: table, mutations: all }) =>
+  const ofOthers = allFamilies().flatMap(({ prefix, of, rules: table, mutations: all }) =>
     Object.entries(table).map(([name, { values, wrong = [], about }]) => ({
       name,
       prefix,
@@ -196,7 +196,7 @@ function rules() {
 }
 
 function mutants() {
-  return ROLES.flatMap(({ name: role, mutants = [] }) =>
+  return allRoles().flatMap(({ name: role, mutants = [] }) =>
     mutants.map(({ name, does }) => ({ role, target: `builtin:${name}`, does })),
   );
 }
@@ -222,7 +222,7 @@ const weightOf = (weight: number): string => (weight === 0 ? 'only if named' : `
 
 /** Returns the lint rules of composites, and then those of workflows. */
 function lintRules() {
-  return ALL_LINT_RULES.map(({ id, level, clauses }) => ({ id, level, clauses }));
+  return allLintRules().map(({ id, level, clauses }) => ({ id, level, clauses }));
 }
 
 function claims() {
@@ -237,13 +237,15 @@ function claims() {
 function mutations() {
   return [
     ...ofComposites(),
-    ...FAMILIES.flatMap(({ mutations }) => mutations).map(({ id, title, caughtBy, clauses }) => ({
-      id,
-      title,
-      judgedBy: 'simulator' as const,
-      caughtBy,
-      clauses,
-    })),
+    ...allFamilies()
+      .flatMap(({ mutations }) => mutations)
+      .map(({ id, title, caughtBy, clauses }) => ({
+        id,
+        title,
+        judgedBy: 'simulator' as const,
+        caughtBy,
+        clauses,
+      })),
   ];
 }
 

@@ -7,7 +7,7 @@ import { problemsOfZodIssues } from '../../model/json/schema-problems.ts';
 import { jobOfShards, joinShards, type RunHeader } from '../../reports/index.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { finishTest } from '../../runs/library/test-run.ts';
-import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
+import { defaultTester, testerNamed } from '../../runs/library/testers.ts';
 import { planWithoutWarningRules } from '../../runs/library/warning-rules.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { currentJob } from '../../runs/store/job.ts';
@@ -46,7 +46,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
     /** This is a run of `finality test`. Each role has a *tester*, whose `merged` makes one result of the shards' records. */
     case 'conformance': {
       /** For an unknown role, the default tester's schema refuses the plan, and names the place of the role in it. */
-      const tester = testerNamed(Object(header.plan).role) ?? DEFAULT_TESTER;
+      const tester = testerNamed(Object(header.plan).role) ?? defaultTester();
       checkRelease(header);
       const plan = tester.planSchema.safeParse(planWithoutWarningRules(header));
       if (!plan.success) throw new InputError(names[0] ?? '', problemsOfZodIssues(plan.error.issues, header.plan));

@@ -6,7 +6,7 @@
 
 import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
-import { MATRIX_IDS, mutationMatrix } from '../../runs/authors/mutations/matrix.ts';
+import { matrixIds, mutationMatrix } from '../../runs/authors/mutations/matrix.ts';
 import { matrixOf } from '../../runs/authors/mutations/matrix-rows.ts';
 import { type ChartsToMutate, compositeCharts, gateCharts } from '../../runs/authors/omissions/charts.ts';
 import { OMISSION_PROPERTIES, omissionRows } from '../../runs/authors/omissions/omissions.ts';
@@ -158,7 +158,7 @@ async function omit(options: MutateOptions): Promise<number> {
 }
 
 async function mutate(options: MutateOptions): Promise<number> {
-  const ids = parseOnlyIds(options.only, MATRIX_IDS);
+  const ids = parseOnlyIds(options.only, matrixIds());
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);

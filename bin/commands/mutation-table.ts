@@ -10,7 +10,7 @@ import { SIMULATED_MUTATION_IDS } from '../../runs/authors/mutations/expectation
 import { judgeMutation } from '../../runs/authors/mutations/judge-mutation.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
-import { FAMILY_DRAFTS } from '../../runs/kinds/index.ts';
+import { familyDrafts } from '../../runs/kinds/index.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
 import { MOST_RUNS, refuseOverwriting, resolveRandomSeed, saveFailures } from '../../runs/store/results.ts';
@@ -27,7 +27,7 @@ import { printToStderr, terminalColours } from '../output/terminal.ts';
 /** Returns the documents and the plan on which mutations are run. */
 export function examplesToMutate(seed: string): Examples {
   const { document, act } = strictExample();
-  return { document, plan: { act, scenarios: MAIN_SCENARIOS, seed }, families: FAMILY_DRAFTS };
+  return { document, plan: { act, scenarios: MAIN_SCENARIOS, seed }, families: familyDrafts() };
 }
 
 export interface SimulationOptions extends ReportingOptions, WorkerOptions {

@@ -2,7 +2,7 @@
 import type { Option } from 'commander';
 import type { Role } from '../../conformance/harness/role.ts';
 import { refusesFlag } from '../../conformance/harness/runner/role-options.ts';
-import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
+import { defaultTester, testerNamed } from '../../runs/library/testers.ts';
 import { roleNamed } from '../../runs/roles.ts';
 
 interface RoleHelp {
@@ -174,7 +174,7 @@ function isRefusedBy(role: Role, option: Option): boolean {
 /** Without a role, the help has all options of a sink. A *tester* runs the tests of one role, and `acceptsOption` the options that it has a use for. */
 export function isShownInHelp(role: string | undefined, option: Option): boolean {
   if (isSinkOrHooksRole(role)) return USUAL_FOR_SINKS.test(option.attributeName());
-  const tester = testerNamed(role) ?? DEFAULT_TESTER;
+  const tester = testerNamed(role) ?? defaultTester();
   const withContract = roleNamed(tester.name);
   const isRefused = withContract !== undefined && isRefusedBy(withContract, option);
   return tester.acceptsOption(option.attributeName()) && !isRefused;

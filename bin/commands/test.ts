@@ -12,9 +12,9 @@ import { usageError } from '../../runs/input-error.ts';
 import { type CaseLog, logText } from '../../runs/library/conformance.ts';
 import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
 import { refuseOptionsWithoutEffect } from '../../runs/library/given.ts';
-import { ROLE_NAMES } from '../../runs/library/target.ts';
+import { roleNamesText } from '../../runs/library/target.ts';
 import { DEFAULT_MAX_STATES, type Tester } from '../../runs/library/tester.ts';
-import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
+import { defaultTester, testerNamed } from '../../runs/library/testers.ts';
 import { isUnwritten } from '../../runs/store/results.ts';
 import { splitOffRole } from '../options/role.ts';
 import {
@@ -41,7 +41,7 @@ export function testCommand(): Command {
     .usage('[options] [role] <target>')
     .argument(
       '[role]',
-      `what the target is: ${ROLE_NAMES}, party for a role of your own system, or effects for a program as it is (default: sink)`,
+      `what the target is: ${roleNamesText()}, party for a role of your own system, or effects for a program as it is (default: sink)`,
     )
     .argument(
       '[target]',
@@ -150,7 +150,7 @@ function testerIn(first: string | undefined, second: string | undefined): readon
   if (named?.name === 'party' && second === undefined)
     throw usageError('finality test party needs a target', 'Give stdio:"COMMAND" or module:FILE.');
   if (named !== undefined && second !== undefined) return [named, second];
-  return [DEFAULT_TESTER, splitOffRole([first, second], ['target']).rest[0] ?? ''];
+  return [defaultTester(), splitOffRole([first, second], ['target']).rest[0] ?? ''];
 }
 
 /** Prints up to three different last lines of the target's logs. It then prints the whole logs, or says where to find them. */

@@ -5,7 +5,7 @@
 
 import { Command, Option } from 'commander';
 import { STRICT_EXAMPLE_PATH } from '../../runs/inputs/examples.ts';
-import { MODEL_KINDS } from '../../runs/kinds/index.ts';
+import { modelKinds } from '../../runs/kinds/index.ts';
 import { verify } from '../../runs/library/verify.ts';
 import {
   VERIFY_DEFAULTS as DEFAULTS,
@@ -82,7 +82,9 @@ assumptions that the draft makes. A violation under --without is shown as a warn
 
 The search of a system of one's own is cross-checked by ${SYSTEM_RUNS} seeded runs, or as many as --runs says. A violation there counts.
 
-${MODEL_KINDS.flatMap(({ allowHelp }) => allowHelp ?? []).join('\n\n')}
+${modelKinds()
+  .flatMap(({ allowHelp }) => allowHelp ?? [])
+  .join('\n\n')}
 
 Exit codes: 0 complete, and every required property passed; 1 a property is violated, or the lint refuses the document;
 2 not complete, a required property is undecided, or a warning is not accepted; 64 usage; 65 bad input; 70 internal error;

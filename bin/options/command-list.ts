@@ -3,11 +3,16 @@
  * help starts fast.
  */
 import type { Command } from 'commander';
+import { addedByParts } from '../../runs/parts.ts';
 
 interface Listed {
   readonly task: string;
   readonly description: string;
   readonly load: () => Promise<Command>;
+}
+
+export interface CommandOfExtra extends Omit<Listed, 'task'> {
+  readonly name: string;
 }
 
 export const TASKS = [
@@ -26,14 +31,14 @@ export const PURPOSE =
 /** A row of the help says what the user has, such as "a service to test", and then which commands to run. */
 export type HelpUseCase = readonly [has: string, ...commands: string[]];
 
-/** The table at the top of the help. test/readme.test.ts checks that README.md has these commands and no others. */
+/** The table at the top of the help. package/test/readme.test.ts checks that README.md has these commands and no others. */
 export const HELP_USE_CASES: readonly HelpUseCase[] = [
   ['a service to test', 'finality init hooks typescript --module', 'npx vitest run'],
   ['a rule to change', 'finality draft init my.ts', 'finality compare reference my.ts'],
   ['a pull request to guard', 'finality gate .finality/runs --policy FILE'],
 ];
 
-export const COMMANDS: Readonly<Record<string, Listed>> = {
+const CORE_COMMANDS: Readonly<Record<string, Listed>> = {
   init: {
     task: TEST,
     description: 'write a working adapter (a TARGET) to start from',
@@ -134,34 +139,9 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     description: 'list clauses, properties, cases, mutants and more',
     load: async () => (await import('../commands/list.ts')).listCommand(),
   },
-  learn: {
-    task: EXTRA,
-    description: 'draft an effects file from a run, Compose, HAR or OpenAPI',
-    load: async () => (await import('../commands/extras/learn.ts')).learnCommand(),
-  },
-  sidecar: {
-    task: EXTRA,
-    description: 'run your hooks as a whole sink, in production or under test',
-    load: async () => (await import('../commands/extras/sidecar.ts')).sidecarCommand(),
-  },
-  check: {
-    task: EXTRA,
-    description: 'say which rules a recorded trace breaks',
-    load: async () => (await import('../commands/extras/check.ts')).checkCommand(),
-  },
-  saga: {
-    task: EXTRA,
-    description: 'read saga journals: what is stuck, and what to do next',
-    load: async () => (await import('../commands/extras/saga.ts')).sagaCommand(),
-  },
-  export: {
-    task: EXTRA,
-    description: 'write a draft for Spin, or a counterexample as ITF',
-    load: async () => (await import('../commands/extras/export.ts')).exportCommand(),
-  },
-  campaign: {
-    task: EXTRA,
-    description: 'share one long simulation between several machines',
-    load: async () => (await import('../commands/extras/campaign.ts')).campaignCommand(),
-  },
 };
+
+export const allCommands = (): Readonly<Record<string, Listed>> => ({
+  ...CORE_COMMANDS,
+  ...Object.fromEntries(addedByParts<CommandOfExtra>('commands').map((each) => [each.name, { ...each, task: EXTRA }])),
+});

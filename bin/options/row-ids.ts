@@ -2,7 +2,7 @@
 import { idOfAlias } from '../../model/mutation-aliases.ts';
 import { CONTROLS, MUTATION_ROWS } from '../../model/registry/index.ts';
 import { SIMULATED_MUTATION_IDS } from '../../runs/authors/mutations/expectations.ts';
-import { MATRIX_IDS } from '../../runs/authors/mutations/matrix.ts';
+import { matrixIds } from '../../runs/authors/mutations/matrix.ts';
 import { usageError } from '../../runs/input-error.ts';
 
 /** Returns the ids that `--only` names, in the order of `rows`. Without the option, it returns all of them. */
@@ -18,7 +18,7 @@ export function parseOnlyIds(text: string | undefined, rows: readonly string[]):
 
 const COMMANDS = {
   'finality mutate --simulate': SIMULATED_MUTATION_IDS,
-  'finality mutate': MATRIX_IDS,
+  'finality mutate': matrixIds(),
 } as const;
 
 /** Returns the line that names the mutations and controls which this command leaves to the other one. */

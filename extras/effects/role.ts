@@ -1,5 +1,5 @@
 /**
- * The entry to `test effects` and `learn` for the rest of the code, which imports it through `runs/roles.ts`. Other roles have a contract and a
+ * The entry to `test effects` and `learn` for this extra's `library/` and `commands/`. Other roles have a contract and a
  * fixed list of cases. Here an effects file describes an unchanged program, and a search finds the schedules, so `EFFECTS` does not implement the
  * interface `Role`.
  */

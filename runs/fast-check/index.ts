@@ -20,7 +20,6 @@ import type { Schedules } from './arbitrary.ts';
 import { type ScheduleOptions, schedulesOf } from './tapes.ts';
 
 export type { ChoiceSequence as Tape } from '../../sims/run/choices.ts';
-export { sagaSchedules, systemSchedules } from './extras/schedules.ts';
 export { type HooksSchedule, hooksSchedules } from './hooks-schedules.ts';
 export { compositeModel, type Model, type ModelOptions, taskModel } from './models.ts';
 export type { RunScheduleOptions, ScheduleRun } from './run-schedule.ts';

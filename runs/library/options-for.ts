@@ -1,6 +1,6 @@
 /** Narrows the type of a suite's options to one role, so that an editor offers `cardKey` for an agent, `ledger` for hooks, and neither for a sink. */
 import { HOOKS_OPTIONS } from '../../conformance/harness/hooks-options.ts';
-import type { RoleName } from '../role-named.ts';
+import type { RoleName } from '../role-names.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 
 const COMMANDS = ['startCmd', 'killCmd'] as const;

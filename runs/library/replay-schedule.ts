@@ -10,7 +10,7 @@ import { documentKindOf, readDocumentOrThrow } from '../inputs/document-file.ts'
 import { isFailureId } from '../inputs/failure-input.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Tester } from './tester.ts';
-import { TESTERS } from './testers.ts';
+import { allTesters } from './testers.ts';
 
 const namesSchema = z.object({ target: z.string(), options: z.string().optional() });
 
@@ -19,7 +19,7 @@ const pathOf = (name: string): string => (isFailureId(name) ? failurePath(name) 
 /** Returns the tester of the role that has saved this failure, or undefined if the failure is not one of `finality test`. */
 export function testerOfFailure(name: string): Tester | undefined {
   const kind = documentKindOf(pathOf(name));
-  return TESTERS.find(({ failureKind }) => failureKind === kind);
+  return allTesters().find(({ failureKind }) => failureKind === kind);
 }
 
 /**

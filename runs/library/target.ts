@@ -25,20 +25,20 @@ import { EXIT } from '../exit.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
 import { readDocumentOrThrow } from '../inputs/document-file.ts';
 import { notice } from '../notices.ts';
-import { ROLE_LOADERS, roleNamed } from '../role-named.ts';
+import { roleNamed, roleNames } from '../roles.ts';
 import { secretHiderForRun } from '../run-secrets.ts';
 import { TemporaryRunFolder } from '../scratch.ts';
 import type { SecretHider } from '../secrets.ts';
 import { commandsIn, type TargetOptions } from './target-options.ts';
 
-export type { RoleName } from '../role-named.ts';
+export type { RoleName } from '../role-names.ts';
 
-export const ROLE_NAMES: string = Object.keys(ROLE_LOADERS).join(', ');
+export const roleNamesText = (): string => roleNames().join(', ');
 
 /** Returns the role of this name. A sink whose target begins with `hooks:` is tested in the role `hooks`. */
 export function roleFrom(name: string, input?: AnyTarget): Role {
   const role = roleNamed(name === 'sink' && typeof input === 'string' && input.startsWith('hooks:') ? 'hooks' : name);
-  if (role === undefined) throw usageError(`"${name}" is no role that can be tested; there is ${ROLE_NAMES}`);
+  if (role === undefined) throw usageError(`"${name}" is no role that can be tested; there is ${roleNamesText()}`);
   return role;
 }
 

@@ -31,6 +31,8 @@ export interface Tester<Plan = unknown> {
   /** The format of its saved failures. */
   readonly failureKind: string;
   readonly planSchema: z.ZodType<Plan>;
+  /** The JSON Schema of its file or its wire, if it has no contract. */
+  readonly jsonSchema?: () => object;
   /** Whether it has a use for this option of `finality test`. */
   acceptsOption(option: string): boolean;
   test(

@@ -2,14 +2,15 @@
  * Lists a `Tester` for every role that `finality test` takes. A tester runs the test of its role, and merges the records of shards (`parts`)
  * into one result. `withContract` makes the tester of a role that has a JSON-RPC contract and a suite of cases.
  */
+
 import type * as z from 'zod';
 import type { Role } from '../../conformance/harness/role.ts';
 import { targetVersionInRecord } from '../../conformance/harness/runner/case-record.ts';
 import { resultOfShards } from '../../conformance/harness/runner/merge-shards.ts';
 import { planSchemaOf } from '../../conformance/harness/runner/plan.ts';
-import { EFFECTS_TESTER, PARTY_TESTER } from '../extras/testers.ts';
 import { badInput } from '../input-error.ts';
-import { DEFAULT_ROLE, ROLES } from '../roles.ts';
+import { addedByParts } from '../parts.ts';
+import { allRoles, defaultRole, roleNamed } from '../roles.ts';
 import { roleAsInShards } from '../store/migrations/suite-shards.ts';
 import { testRole } from './conformance.ts';
 import type { RoleName } from './target.ts';
@@ -39,13 +40,22 @@ const withContract = (role: Role): Tester<z.infer<ReturnType<typeof planSchemaOf
   },
 });
 
-const WITHOUT_CONTRACT: Readonly<Record<string, Tester>> = {
-  effects: EFFECTS_TESTER,
-  party: PARTY_TESTER,
-};
+const withoutContract = (): readonly Tester[] => addedByParts('testers');
 
-export const TESTERS: readonly Tester[] = [...ROLES.map(withContract), ...Object.values(WITHOUT_CONTRACT)];
+export const allTesters = (): readonly Tester[] => [...allRoles().map(withContract), ...withoutContract()];
 
-export const testerNamed = (name: unknown): Tester | undefined => TESTERS.find((each) => each.name === name);
+/** Loads only the role that is asked for, if it has a contract. */
+export function testerNamed(name: unknown): Tester | undefined {
+  const role = typeof name === 'string' ? roleNamed(name) : undefined;
+  return role === undefined ? withoutContract().find((each) => each.name === name) : withContract(role);
+}
 
-export const DEFAULT_TESTER: Tester = withContract(DEFAULT_ROLE);
+export const defaultTester = (): Tester => withContract(defaultRole());
+
+/** The JSON Schemas of the files that are targets, and of a party's wire and log, by role. */
+export const schemasOfRoles = (): Readonly<Record<string, () => object>> =>
+  Object.fromEntries(
+    [...withoutContract(), ...allRoles().map(({ name, file }) => ({ name, jsonSchema: file?.jsonSchema }))].flatMap(
+      ({ name, jsonSchema }) => (jsonSchema === undefined ? [] : [[name, jsonSchema]]),
+    ),
+  );

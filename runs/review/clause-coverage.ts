@@ -9,7 +9,7 @@ import {
 import type { PropertyId } from '../../properties/property.ts';
 import { ALL_PROPERTIES } from '../../properties/registry.ts';
 import { VECTORS } from '../../properties/vectors/index.ts';
-import { ALL_LINT_RULES } from '../kinds/index.ts';
+import { allLintRules } from '../kinds/index.ts';
 
 export interface Coverage {
   readonly properties: readonly PropertyId[];
@@ -29,7 +29,9 @@ export function coverageOf(clause: ClauseId): Coverage {
     assumedBy: ALL_PROPERTIES.filter(({ assumptions }) => assumptions.some((each) => `CEF-THM-${each}` === clause)).map(
       ({ id }) => id,
     ),
-    lint: ALL_LINT_RULES.filter(names).map(({ id }) => id),
+    lint: allLintRules()
+      .filter(names)
+      .map(({ id }) => id),
     vectors: [...new Set(VECTORS.filter(names).map(({ check }) => check))],
     withoutCheck: CLAUSES_WITHOUT_CHECK[clause],
   };

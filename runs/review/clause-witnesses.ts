@@ -85,7 +85,7 @@ export function commandShowing(breach: KnownViolation): string {
     case 'document':
       return `finality lint, on examples/${breach.example}.composite.json changed so`;
     case 'trace':
-      return 'test/properties/pairs.test.ts';
+      return 'package/test/properties/pairs.test.ts';
     case 'receipt':
       return 'test/properties/vectors/vectors.test.ts';
   }

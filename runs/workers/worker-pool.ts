@@ -5,11 +5,13 @@
  * `system.sent` is the data from which a thread builds a system again. A system that has functions cannot be sent, and `systemInThread` finds it in this
  * thread.
  */
+
 import { fileURLToPath } from 'node:url';
 import { MachineRefused } from '../../model/machine/table.ts';
 import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
 import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { System } from '../../sims/system.ts';
+import { hasParts } from '../parts.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { inThisThread, type Job, JobExecutor, type JobResults, type JobRunner } from './jobs.ts';
 import type { JobOutcome } from './worker.ts';
@@ -29,9 +31,11 @@ function inAnotherThread(): JobRunner {
   const { url } = import.meta;
   const built = url.replace(/(bin|(cjs\/)?library)\/[^/]+$/, 'bin/worker.js');
   const filename = fileURLToPath(url.endsWith('.ts') ? new URL('./worker-from-sources.mjs', url) : built);
+  const workerData = { entryInSources: hasParts() ? '../../package/worker.ts' : './worker.ts' };
   /** Loaded here, because most commands start no thread. A worker keeps its campaigns compiled, so it is worth keeping. */
   const started = import('piscina').then(
-    ({ Piscina }) => new Piscina({ filename, minThreads: 1, maxThreads: 1, idleTimeout: Number.POSITIVE_INFINITY }),
+    ({ Piscina }) =>
+      new Piscina({ filename, workerData, minThreads: 1, maxThreads: 1, idleTimeout: Number.POSITIVE_INFINITY }),
   );
   return {
     async do<J extends Job>(job: J): Promise<JobResults[J['kind']]> {

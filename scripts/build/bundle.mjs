@@ -1,18 +1,19 @@
 // Bundles the library and the command for build.mjs, and converts the library to CommonJS. Both are one bundle in chunks, so each module and its state exist
-// once. `ENTRIES` are the sources of the package's subpaths.
+// once.
 import { chmodSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, transform } from 'esbuild';
-import { bundling, COMMONJS, COMPACT, ENTRIES, write } from './shared.mjs';
+import { deferredImports, entriesOfParts } from './deferred.mjs';
+import { bundling, COMMONJS, COMPACT, ENTRIES, isPresent, publishedSourceOf, write } from './shared.mjs';
 
 /** The command, and the threads and processes that run our engines. */
 const PROGRAMS = [
-  'bin/finality.ts',
-  'runs/inputs/drafts/reading.ts',
-  'runs/workers/worker.ts',
-  'extras/production/conformance/log/stores/sqlite-process.ts',
-];
+  'bin/finality',
+  'bin/reading',
+  'runs/workers/worker',
+  'extras/production/conformance/log/stores/sqlite-process',
+].filter(isPresent);
 
 /**
  * The library must use the user's fast-check, and the command must run without one. So the claims of `finality main` get
@@ -34,22 +35,6 @@ const ownFastCheck = {
       resolveDir: resolve(dirname(path)),
     }));
   },
-};
-
-/**
- * Makes the roles load lazily. esbuild runs a bundled module only at its first `require`, so each namespace import of runs/role-named.ts becomes a proxy that
- * requires its module on use.
- */
-const deferredRoles = {
-  name: 'deferred roles',
-  setup: ({ onLoad }) =>
-    onLoad({ filter: /runs.role-named\.ts$/ }, ({ path }) => ({
-      loader: 'ts',
-      contents: readFileSync(path, 'utf8').replace(
-        /^import \* as (\w+) from ('.+');/gm,
-        'const $1 = new Proxy({}, { get: (_, name) => require($2)[name] });',
-      ),
-    })),
 };
 
 /**
@@ -87,12 +72,13 @@ export async function buildBundle(folder) {
   const result = await build({
     ...bundling(),
     entryPoints: [
-      ...ENTRIES.map((entry) => ({ in: `${entry}.ts`, out: entry })),
-      ...PROGRAMS.map((program) => ({ in: program, out: `bin/${parse(program).name}` })),
+      ...ENTRIES.map((entry) => ({ in: `${publishedSourceOf(entry)}.ts`, out: entry })),
+      ...PROGRAMS.map((program) => ({ in: `${publishedSourceOf(program)}.ts`, out: `bin/${parse(program).name}` })),
+      ...entriesOfParts(),
     ],
     outdir: folder,
     chunkNames: 'library/[name]-[hash]',
-    plugins: [deferredRoles, ownFastCheck],
+    plugins: [deferredImports, ownFastCheck],
     metafile: true,
   });
   chmodSync(join(folder, 'bin', 'finality.js'), 0o755);

@@ -1,15 +1,15 @@
 /**
- * What a test file imports, itself or through other files under test/. The CI scripts choose test files by that, such as all that use `fast-check`.
+ * What a test file imports, itself or through other files of the tests. The CI scripts choose test files by that, such as all that use `fast-check`.
  * Imports of types do not count.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ROOT } from './lanes.ts';
+import { isInTestFolder, ROOT } from './lanes.ts';
 
 const IMPORT = /^(?:import|export) (?!type )[^;]*?from '([^']+)';/gm;
 
 function readImports(path: string): readonly string[] {
-  if (!path.startsWith('test/') || !existsSync(join(ROOT, path))) return [];
+  if (!isInTestFolder(path) || !existsSync(join(ROOT, path))) return [];
   const names = [...readFileSync(join(ROOT, path), 'utf8').matchAll(IMPORT)].map(([, name = '']) => name);
   return names.map((name) => (name.startsWith('.') ? join(dirname(path), name) : name));
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { testSdkAgent } from '../../test/examples/a2a/sdk-agent-run.ts';
+import { testSdkAgent } from '../../extras/a2a/test/examples/sdk-agent-run.ts';
 import { savePicture, startBrowser } from '../../test/html/browser.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-picture-'));

@@ -3,6 +3,7 @@
  * each in its batch's `caught-by.json`, for tests to replay. A batch is a folder of such programs. A schedule counts only if it violates a rule that the bug
  * is known to violate (`namesHarmOf`). A bug that the search misses keeps its old schedule, and the exit code is then 1.
  */
+import '../../package/parts.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,8 +15,8 @@ import {
   type KnownFault,
   namesHarmOf,
   runnerOf,
-} from '../../test/extras/effects/known-faults/batches.ts';
-import { record } from '../../test/extras/effects/known-faults/caught-by.ts';
+} from '../../extras/effects/test/known-faults/batches.ts';
+import { record } from '../../extras/effects/test/known-faults/caught-by.ts';
 
 async function recordAll(batch: Batch, faults: readonly KnownFault[]): Promise<void> {
   const scratch = mkdtempSync(join(tmpdir(), 'effects-record-'));

@@ -4,6 +4,7 @@
  * Otherwise the case that failed in the first run ever is tried, and then the default run until a case fails.
  */
 
+import '../../package/parts.ts';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import {
   CAUGHT_BY,

@@ -1,11 +1,10 @@
 /**
- * `npm run generate -- caught-parties` runs `test party` on each faulty program of test/corpus/party, and records the first test that fails, so that our tests
+ * `npm run generate -- caught-parties` runs `test party` on each faulty program of extras/own-models/test/corpus/party, and records the first test that fails, so that our tests
  * need to repeat only that one. `modelThatReachesFault` gives the options of a model in which the program's bug can show.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { testParty } from '../../index.ts';
 import {
   buildGoPrograms,
   CAUGHT_BY_FILE,
@@ -14,7 +13,8 @@ import {
   type Program,
   targetOf,
   WRONG_PROGRAMS,
-} from '../../test/extras/own-models/party/conformance/batch.ts';
+} from '../../extras/own-models/test/party/conformance/batch.ts';
+import { testParty } from '../../package/index.ts';
 
 /** With one job, the test that has begun last is the test that has failed. */
 async function firstFailingTest(program: Program, binaryFolder: string): Promise<PlannedTest> {

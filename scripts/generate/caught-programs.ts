@@ -5,8 +5,14 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import {
+  BATCHES,
+  brokenIn,
+  casesOn,
+  isBlamed,
+  resultsOf,
+} from '../../package/test/conformance/model-written-programs.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
-import { BATCHES, brokenIn, casesOn, isBlamed, resultsOf } from '../../test/conformance/model-written-programs.ts';
 
 const [name, ...wanted] = process.argv.slice(2);
 const batch = BATCHES.find((each) => each.name === name);

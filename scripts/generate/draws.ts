@@ -4,11 +4,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { ARBITRARIES, type Draws, drawsOf, GOLDEN_DRAWS, type Library } from '../../test/released/draws.ts';
+import { ARBITRARIES, type Draws, drawsOf, GOLDEN_DRAWS, type Library } from '../../package/test/released/draws.ts';
 
 const [built] = process.argv.slice(2);
 const entryPoint =
-  built === undefined ? '../../runs/fast-check/index.ts' : resolve(built, 'dist/runs/fast-check/index.js');
+  built === undefined ? '../../package/fast-check.ts' : resolve(built, 'dist/runs/fast-check/index.js');
 const library: Library = await import(entryPoint);
 
 const golden: Record<string, Draws> = JSON.parse(readFileSync(GOLDEN_DRAWS, 'utf8'));

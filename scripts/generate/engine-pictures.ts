@@ -7,8 +7,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { ENGINES } from '../../extras/sagas/test/conformance/engine-servers.ts';
 import { COMMAND } from '../../test/command.ts';
-import { ENGINES } from '../../test/extras/sagas/conformance/engine-servers.ts';
 import { savePicture, startBrowser } from '../../test/html/browser.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-const command = fileURLToPath(new URL('../../bin/finality.ts', import.meta.url));
+const command = fileURLToPath(new URL('../../package/finality.ts', import.meta.url));
 const page = execFileSync(process.execPath, ['--import', 'tsx', command, 'findings'], {
   stdio: ['ignore', 'pipe', 'inherit'],
 });

@@ -3,15 +3,16 @@
  * recorded history with the rules that it violates. The output has the form of the fixtures in `histories/`. A run without faults comes first, since a run
  * with faults builds on it.
  */
+import '../../package/parts.ts';
 import { dirname, resolve } from 'node:path';
 import { faultNameSchema } from '../../conformance/harness/search/faults.ts';
 import { check } from '../../extras/effects/check/check.ts';
 import { caseId } from '../../extras/effects/check/rules/index.ts';
 import { driverFor } from '../../extras/effects/drivers/index.ts';
 import type { RunContext } from '../../extras/effects/drivers/run-context.ts';
+import { specFrom } from '../../extras/effects/library/test-effects.ts';
+import { EFFECTS } from '../../extras/effects/role.ts';
 import { ScheduleRunner } from '../../extras/effects/search/runner.ts';
-import { specFrom } from '../../runs/extras/effects.ts';
-import { EFFECTS } from '../../runs/roles.ts';
 
 const [path = '', ...faults] = process.argv.slice(2);
 const schedule = faults.map((text) => {

@@ -2,6 +2,7 @@
  * `npm run generate -- mutations` pipes the JSON of `finality mutate --simulate` into this script. It records which properties catch each mutation, for
  * `test/runs/authors/mutations/judge-mutation.slow.test.ts`, and writes the page about that.
  */
+import '../../package/parts.ts';
 import { writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import type { MutationTableResult } from '../../properties/results/result.ts';

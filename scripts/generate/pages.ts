@@ -2,6 +2,7 @@
  * `npm run generate -- pages` writes the schemas, pages, pictures and tables in `docs/` that need no long run. Tests compare them with the code. The schemas
  * come first, since some tables are read from those files.
  */
+import '../../package/parts.ts';
 import { writeFileSync } from 'node:fs';
 import { commandsPage } from '../commands-page.ts';
 import { coveragePage } from '../coverage-page.ts';

@@ -10,9 +10,12 @@ const snapshotsOf = (...tests: readonly string[]): string => `vitest run ${tests
 const GENERATORS = new Map<string, string>([
   script('pages'),
   script('findings'),
-  ['mutations', 'tsx bin/finality.ts mutate --simulate --json | tsx scripts/generate/mutations.ts'],
-  ['necessity', 'tsx bin/finality.ts mutate --json | tsx scripts/generate/necessity.ts'],
-  ['faults', snapshotsOf('test/conformance/faults-page.test.ts', 'test/runs/authors/task-failures-page.test.ts')],
+  ['mutations', 'tsx package/finality.ts mutate --simulate --json | tsx scripts/generate/mutations.ts'],
+  ['necessity', 'tsx package/finality.ts mutate --json | tsx scripts/generate/necessity.ts'],
+  [
+    'faults',
+    snapshotsOf('package/test/conformance/faults-page.test.ts', 'test/runs/authors/task-failures-page.test.ts'),
+  ],
   ['kill-table', `CHECKS=search SEED=1 ${snapshotsOf('test/conformance/sink/mutants.full.test.ts')}`],
 
   ['protocol-pictures', `CHECKS=full ${snapshotsOf('test/scripts/protocol-pictures.full.test.ts')}`],
@@ -33,7 +36,7 @@ const GENERATORS = new Map<string, string>([
   script('caught-effects'),
   script('caught-parties'),
   ['recordings', `RECORD=1 CHECKS=full vitest run --testNamePattern 'its recorded outcome'`],
-  ['outcomes', snapshotsOf('test/extras/effects/known-faults/recorded.test.ts')],
+  ['outcomes', snapshotsOf('extras/effects/test/known-faults/recorded.test.ts')],
 ]);
 
 process.exitCode = runNamedCommand('generate', GENERATORS, process.argv.slice(2));

@@ -4,6 +4,7 @@
  * if that has no entry yet, so it keeps what the suite found before it was tuned to the program.
  */
 
+import '../../package/parts.ts';
 import { CAUGHT_BY, catchesIn, FIRST_RUN, PROGRAMS, played } from '../../test/conformance/programs.ts';
 import { programsMatching } from '../matching.ts';
 

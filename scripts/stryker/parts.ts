@@ -28,5 +28,8 @@ export const PARTS: Readonly<Record<string, Part>> = {
     source: 'sims/systems/composite/simulated/simulator.ts',
     tests: ['test/sims/systems/composite/simulated/loop.test.ts'],
   },
-  prover: { source: 'runs/authors/verification/proof.ts', tests: ['test/runs/authors/verification/proof.test.ts'] },
+  prover: {
+    source: 'runs/authors/verification/proof.ts',
+    tests: ['package/test/runs/authors/verification/proof.test.ts'],
+  },
 };

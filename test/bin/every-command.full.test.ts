@@ -1,8 +1,8 @@
 /** Every command and every role once, with as little work as shows that it runs. The slow tests go into each. */
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { COMMANDS } from '../../bin/options/command-list.ts';
-import { ROLES } from '../../runs/roles.ts';
+import { allCommands } from '../../bin/options/command-list.ts';
+import { allRoles } from '../../runs/roles.ts';
 import { causeOf } from '../sentences.ts';
 import { example, folder } from './folder.ts';
 
@@ -56,7 +56,7 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
 ];
 
 test('every command and every role is among them', () => {
-  const wanted = [...Object.keys(COMMANDS), ...ROLES.map(({ name }) => `test ${name}`)];
+  const wanted = [...Object.keys(allCommands()), ...allRoles().map(({ name }) => `test ${name}`)];
   expect(wanted.filter((start) => !RUNS.some(([command]) => `${command} `.startsWith(`${start} `)))).toEqual([]);
 });
 

@@ -7,8 +7,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { testCommand } from '../../bin/commands/test.ts';
 import { helpFor, isShownInHelp } from '../../bin/commands/test-help.ts';
-import { COMMANDS, TASKS } from '../../bin/options/command-list.ts';
-import { TESTERS } from '../../runs/library/testers.ts';
+import { allCommands, TASKS } from '../../bin/options/command-list.ts';
+import { allTesters } from '../../runs/library/testers.ts';
 import { VERSION } from '../../runs/version.ts';
 import { sample } from '../level.ts';
 import { example, folder } from './folder.ts';
@@ -50,7 +50,9 @@ describe('finality', () => {
     const command = testCommand();
     const shownFor = (role?: string) => command.options.filter((each) => isShownInHelp(role, each));
     const rolesWith = (flag: string) =>
-      TESTERS.map(({ name }) => name).filter((role) => shownFor(role).some(({ long }) => long === flag));
+      allTesters()
+        .map(({ name }) => name)
+        .filter((role) => shownFor(role).some(({ long }) => long === flag));
     expect(['--workflow', '--standby', '--card-key', '--as', '--real-time'].map(rolesWith)).toEqual([
       ['saga'],
       ['log'],
@@ -62,12 +64,12 @@ describe('finality', () => {
     for (const role of ['agent', 'system']) expect(rolesWith('--power-loss')).not.toContain(role);
     expect(rolesWith('--start-cmd')).toEqual(['log', 'saga', 'delegator', 'agent', 'coordinator']);
     expect(rolesWith('--runs')).not.toContain('log');
-    const shown = [undefined, ...TESTERS.map(({ name }) => name)].flatMap(shownFor);
+    const shown = [undefined, ...allTesters().map(({ name }) => name)].flatMap(shownFor);
     expect(command.options.filter((each) => !shown.includes(each))).toEqual([]);
     expect(finality(['test', 'agent', '--help']).out).toMatch(/--card-key.*docs\/extras\/a2a.*Examples:/s);
   });
 
-  it.each(TESTERS.map(({ name }) => name))('a shell can read the examples of test %s --help', (role) => {
+  it.each(allTesters().map(({ name }) => name))('a shell can read the examples of test %s --help', (role) => {
     const [, examples = ''] = helpFor(role).split('\nExamples:\n');
     expect(examples).toContain('finality');
     expect(spawnSync('sh', ['-n'], { input: examples, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
@@ -92,7 +94,7 @@ describe('finality', () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/^SAGA-DOUBLE: /)]);
   });
 
-  it.each(sample([...Object.keys(COMMANDS), 'runs merge', 'test sink'], 3))(
+  it.each(sample([...Object.keys(allCommands()), 'runs merge', 'test sink'], 3))(
     '%s --help shows examples and exits 0',
     (command) => {
       const { code, out } = finality([...command.split(' '), '--help']);

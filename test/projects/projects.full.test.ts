@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { installed, npm } from '../installed.ts';
 import { packInto } from '../packed.ts';
-import { Postgres, serverFolder } from '../runs/extras/campaigns/postgres.ts';
+import { Postgres, serverFolder } from '../postgres.ts';
 import { harmOf } from '../sentences.ts';
 import { namesOf, Project } from './project.ts';
 

@@ -9,7 +9,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { InputError, runConformance } from '../../index.ts';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
-import { HEAD } from '../extras/effects/tested.ts';
 
 const HEADERS = [
   'Cookie: a=b; session=SECRET/1',
@@ -135,7 +134,8 @@ createServer(({ method }, response) => (method === 'GET' ? response.end('[]') : 
   const file = written(
     'leaky.effects.json',
     JSON.stringify({
-      ...HEAD,
+      format: 'composite-finality/effects',
+      version: 1,
       serve: { run: 'node leaky.mjs', port: 'env:PORT' },
       env: { OWN: 'sk_test_SECRET4' },
       passEnv: ['STRIPE_KEY', 'PLAIN', 'SIGNING'],

@@ -1,6 +1,5 @@
-/** Every mutation of the machines of composites, tasks and sagas, each with a small setting that suits it. */
+/** Every mutation of the machines of composites and tasks, each with a small setting that suits it. */
 
-import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { type Draft, parseDraft, withoutMutation } from '../../model/composite/draft.ts';
 import { MUTATIONS } from '../../model/composite/mutations.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
@@ -8,7 +7,6 @@ import type { FamilyDraft } from '../../model/family/family.ts';
 import { parsedValueOrThrow } from '../../model/input.ts';
 import { settingsOfTask } from '../../runs/authors/comparison/task-settings.ts';
 import type { NamedSetting } from '../../runs/authors/search/setting.ts';
-import { usualSagaSettings } from '../../runs/extras/sagas/settings.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
 import {
@@ -38,10 +36,3 @@ export const TASK_MUTANTS: readonly Mutant[] = GATE_FAMILY.mutations.map(({ id }
   const [setting] = settingsOfTask({ ...task, taskClass: draft.mutation?.taskClass ?? task.taskClass });
   return { draft, original: GATE_FAMILY.withoutMutation(draft), setting: setting as NamedSetting };
 });
-
-export const SAGA_MUTANTS: readonly Mutant[] = SAGA_FAMILY.mutations.map(({ id }) => {
-  const draft = parsedValueOrThrow(SAGA_FAMILY.parse(`saga-reference+${id}`));
-  return { draft, original: SAGA_FAMILY.withoutMutation(draft), setting: usualSagaSettings()[0] as NamedSetting };
-});
-
-export const ALL_MUTANTS: readonly Mutant[] = [...COMPOSITE_MUTANTS, ...TASK_MUTANTS, ...SAGA_MUTANTS];

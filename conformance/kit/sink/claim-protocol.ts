@@ -5,7 +5,7 @@
  *
  * The claim is therefore Lamport's splitter. A journal draws a *ticket*: it writes to numbered registers until the log responds that it has won one.
  * If the register called the *door* is still empty (open), the journal writes to it (closes it). The journal has the claim if no later ticket has
- * been drawn by then. At most one journal gets that far, and one that is alone always does. test/extras/production/journals/journal-claim-model.ts
+ * been drawn by then. At most one journal gets that far, and one that is alone always does. extras/production/test/journals/journal-claim-model.ts
  * checks both.
  *
  * Tickets are drawn in order and without gaps, so a later ticket exists exactly if the next one is taken. The journal

@@ -5,7 +5,7 @@
  */
 import { childOf, type Observation, type ObservationType } from '../../../model/observation.ts';
 
-/** This must have every type that the `counterpart` of a property looks for. A test in `test/extras/incidents/trace-checker` finds missing ones. */
+/** This must have every type that the `counterpart` of a property looks for. A test in `extras/incidents/test/trace-checker` finds missing ones. */
 export const KEPT_TYPES: readonly ObservationType[] = [
   'composite.issued',
   'prepare.received',

@@ -10,7 +10,7 @@ import type { Example } from '../../../model/delegation/mutations.ts';
 import type { Family } from '../../../model/family/family.ts';
 import { childOf, type Observation } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { FAMILIES } from '../../kinds/definitions.ts';
+import { allFamilies } from '../../kinds/definitions.ts';
 
 export type Trace = readonly Observation[];
 /** Tests that observations must pass in this order. `seen` is the trace before the observation. */
@@ -200,7 +200,7 @@ export const CONTROLS_OF: Readonly<Record<Family['kind'], readonly (DelegationCo
 };
 
 /** In the order of the registry. */
-export const ALL_CONTROLS: readonly Control[] = [
+export const allControls = (): readonly Control[] => [
   ...CONTROL_CASES,
-  ...FAMILIES.flatMap(({ kind }) => CONTROLS_OF[kind]),
+  ...allFamilies().flatMap(({ kind }) => CONTROLS_OF[kind]),
 ];

@@ -1,12 +1,13 @@
 /** Reads the registry, which says for each mutation which checks must catch it, and in how many steps. */
 
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS, MUTATION_ROWS, mutationRow } from '../../../model/registry/index.ts';
-import { FAMILIES } from '../../kinds/definitions.ts';
+import { allFamilies } from '../../kinds/definitions.ts';
 
 /** The mutations of the commit protocol, in the order of the registry. */
 export const COMPOSITE_MUTATION_IDS: readonly string[] = EXPECTED_VERDICTS.map(({ id }) => id);
 
-const isOfFamily = (id: string): boolean => FAMILIES.some(({ mutations }) => mutations.some((each) => each.id === id));
+const isOfFamily = (id: string): boolean =>
+  allFamilies().some(({ mutations }) => mutations.some((each) => each.id === id));
 
 /** The mutations that `finality mutate --simulate` judges: those above, and those of delegated tasks and sagas. */
 export const SIMULATED_MUTATION_IDS: readonly string[] = MUTATION_ROWS.map(({ id }) => id).filter(

@@ -8,7 +8,7 @@ import { hasProperty } from '../../../properties/property-set.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { AnyScenario, Simulation, System } from '../../../sims/system.ts';
-import { ALL_CONTROLS, type Pattern, type Trace } from './controls.ts';
+import { allControls, type Pattern, type Trace } from './controls.ts';
 
 function hasPattern(trace: Trace, pattern: Pattern): boolean {
   let next = 0;
@@ -43,7 +43,7 @@ export function judgeControl<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   { id, act, scenarios }: ControlPlan<Act, Scenario>,
 ): JudgedControl {
-  const control = ALL_CONTROLS.find((each) => each.id === id);
+  const control = allControls().find((each) => each.id === id);
   if (control === undefined) throw new RangeError(`no control ${id}`);
   const recorder = new Recorder();
   const simulations = scenarios.map((scenario) => system.simulation(act, scenario));

@@ -13,7 +13,7 @@ import { SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { type Concurrency, mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
 import { EXPLORED_MUTANTS } from '../../../sims/systems/composite/model-checked/mutants.ts';
 import type { ControlJob, JobRunner } from '../../workers/jobs.ts';
-import { ALL_CONTROLS, CONTROL_CASES, CONTROLS_OF } from './controls.ts';
+import { allControls, CONTROL_CASES, CONTROLS_OF } from './controls.ts';
 import type { Examples } from './examples.ts';
 import { COMPOSITE_MUTATION_IDS } from './expectations.ts';
 import { RUNS_TO_PASS_CONTROL } from './judge-control.ts';
@@ -24,7 +24,7 @@ import { type DraftWithSuffix, mutantOf } from './mutants.ts';
 import { necessityOf } from './necessity.ts';
 
 /** Mutations, and the correct schedules that must pass. */
-export const MATRIX_IDS: readonly string[] = [...COMPOSITE_MUTATION_IDS, ...ALL_CONTROLS.map(({ id }) => id)];
+export const matrixIds = (): readonly string[] => [...COMPOSITE_MUTATION_IDS, ...allControls().map(({ id }) => id)];
 
 export interface MatrixOptions extends Concurrency {
   /** Limit per mutation. */
@@ -50,7 +50,7 @@ export async function mutationMatrix(
       : judgeMutationByModelChecker(cache, mutant, draftWith);
   };
   const done = await mapConcurrently(
-    MATRIX_IDS.filter((id) => ids.includes(id)),
+    matrixIds().filter((id) => ids.includes(id)),
     options,
     judge,
   );

@@ -17,7 +17,7 @@ import { searchableComposite } from '../../../sims/systems/composite/model-check
 import type { Delegation } from '../../../sims/systems/delegation/delegation.ts';
 import type { DelegationBounds } from '../../../sims/systems/delegation/model-checked/bounds.ts';
 import * as gate from '../../../sims/systems/delegation/model-checked/verification.ts';
-import { ENGINES, type KindSearch } from '../../kinds/engines.ts';
+import { allEngines, type KindSearch } from '../../kinds/engines.ts';
 
 /** `steps` checks safety, step by step. `closure` checks liveness: every fair path must end. A7 is the assumption that some party eventually decides. */
 type CheckedBy = 'steps' | 'closure' | 'closure without A7';
@@ -25,7 +25,7 @@ type CheckedBy = 'steps' | 'closure' | 'closure without A7';
 export type Setting = { readonly judgedBy: CheckedBy } & (
   | ({ readonly act: Act; readonly bounds: CompositeBounds } & Pick<ModelWithinBounds, 'onlyActingChild'>)
   | { readonly task: Delegation; readonly bounds: DelegationBounds }
-  /** This is a saga. The core does not know its types, and reaches its model through `ENGINES`. */
+  /** This is a saga. The core does not know its types, and reaches its model through `allEngines`. */
   | { readonly plan: object; readonly bounds: object }
 );
 
@@ -36,7 +36,7 @@ export type CompositeSetting = Extract<NamedSetting, { readonly act: unknown }>;
 
 /** Finds the further kind of model whose transaction the setting has, by the name of the field that holds it. */
 function kindSearchOf(setting: Setting): KindSearch {
-  const engine = Object.values(ENGINES).find(({ search }) => search !== undefined && search.member in setting);
+  const engine = allEngines().find(({ search }) => search !== undefined && search.member in setting);
   if (engine?.search === undefined) throw new RangeError('no engine searches this setting');
   return engine.search;
 }

@@ -10,7 +10,7 @@ import { NESTED_TOO_DEEPLY_TEXT } from '../../../model/machine/redraw.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { ModelNote } from '../../../model/model-note.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
-import { DEFINITION_COMPILERS, familyOf } from '../../kinds/definitions.ts';
+import { definitionForms, familyOf } from '../../kinds/definitions.ts';
 import {
   type CompiledCompositeDraft,
   compileCompositeDraft,
@@ -42,9 +42,10 @@ type Context = Omit<DraftText, 'text'> & DraftContext;
 /** Throws what the definition's own code throws, and `MachineRefused`. */
 export function compileDefinition(value: unknown, context: Context): DraftCompileResult {
   if (isSystem(value)) return { isOpen: true };
-  if (isProtocol(value) && DEFINITION_COMPILERS.protocol !== undefined) {
+  const [form] = isProtocol(value) ? definitionForms() : [];
+  if (form !== undefined) {
     context.say('@making the charts of the protocol');
-    return DEFINITION_COMPILERS.protocol(value, context.more);
+    return form.compileProtocol(value, context.more);
   }
   const family = familyOf(Object(value).extends);
   return family === undefined ? compileCompositeDraft(value, context) : compileForActs(family, value, context);

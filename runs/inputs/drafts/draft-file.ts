@@ -17,6 +17,7 @@ import { MachineRefused } from '../../../model/machine/table.ts';
 import type { ModelNote } from '../../../model/model-note.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
+import { hasParts } from '../../parts.ts';
 import { compileDefinition, type DraftCompileResult, type DraftText, problemOf } from './closing.ts';
 import { FILE_DETAILS_BY_DRAFT, fileWarnings, switchesNamedIn } from './file-details.ts';
 import { definitionWithDigest, evaluateModelFile } from './in-process.ts';
@@ -60,7 +61,7 @@ export function fileNamed(name: string): NamedFile {
 /** The program that reads a draft, as arguments of a Node process. */
 export const draftReaderArguments = (): readonly string[] =>
   IS_SOURCE
-    ? ['--import', import.meta.resolve('tsx'), pathInPackage('runs/inputs/drafts/reading.ts')]
+    ? ['--import', import.meta.resolve('tsx'), pathInPackage(hasParts() ? 'package/reading.ts' : 'bin/reading.ts')]
     : [builtFile('reading.js')];
 
 /** `reader` has the Node.js arguments of the process that runs the file. `keepsCharts` says that the generic engine will run the draft in any case. */

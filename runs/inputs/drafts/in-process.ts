@@ -10,7 +10,7 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { wrapClockAndRandom } from '../../../model/machine/ambient.ts';
-import * as authoring from '../../authoring.ts';
+import { exportsForAuthors } from '../../kinds/definitions.ts';
 import { problemOfThrownError } from './closing.ts';
 
 export interface LoadedDefinition {
@@ -36,7 +36,7 @@ export function evaluateModelFile(file: string, text: string): Parsed<LoadedDefi
   const path = resolve(file);
   /** Loaded here, because most commands read no such file. */
   const create = createRequire(import.meta.url)('jiti').createJiti as typeof createJiti;
-  const virtualModules = { 'composite-finality': authoring, xstate, [OUR_REALM]: { globals: globalThis } };
+  const virtualModules = { 'composite-finality': exportsForAuthors(), xstate, [OUR_REALM]: { globals: globalThis } };
   const options = { fsCache: false, moduleCache: false, virtualModules };
   const plain = create(path, options);
   const sources = new Set([text]);

@@ -1,5 +1,5 @@
 /**
- * The separate process that runs a draft file, so that the file cannot hang or crash the command. `draft-file.ts` starts it, and sends the file's path and
+ * The work of the separate process that runs a draft file, so that the file cannot hang or crash the command. `draft-file.ts` starts it, and sends the file's path and
  * text as JSON on stdin. The output goes to descriptor 3, line by line: `@` and the current place, `+` and the event that is tried there, and finally `=` and
  * the result as JSON.
  */
@@ -7,7 +7,7 @@ import { readFileSync, writeSync } from 'node:fs';
 import { createJiti } from 'jiti';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import { wrapClockAndRandom } from '../../../model/machine/ambient.ts';
-import * as authoring from '../../authoring.ts';
+import { exportsForAuthors } from '../../kinds/definitions.ts';
 import { compileDefinition, type DraftCompileResult, type DraftText, problemOfThrownError } from './closing.ts';
 
 const RESULT_DESCRIPTOR = 3;
@@ -53,7 +53,7 @@ function written(bytes: Uint8Array): number {
 const NAMED_IMPORTS = /^import \{([^}]*)\} from ['"](composite-finality|xstate)['"]/gm;
 
 /** Loading the whole library takes a third of the time, and few files need it. In doubt, it is loaded. */
-function mayNeedLibrary(source: string): boolean {
+function mayNeedLibrary(source: string, authoring: object): boolean {
   const isForAuthors = (name: string): boolean => name === '' || name.startsWith('type ') || name in authoring;
   const rest = source.replace(NAMED_IMPORTS, (statement, names: string, from: string) =>
     from === 'xstate' || names.split(',').every((name) => isForAuthors(name.trim())) ? '' : statement,
@@ -61,10 +61,7 @@ function mayNeedLibrary(source: string): boolean {
   return /\b(import|require)\b|\bfrom\s*['"]/.test(rest);
 }
 
-const { path, text, more, acts } = JSON.parse(readFileSync(0, 'utf8')) as DraftText;
-const finality = mayNeedLibrary(text) ? await import('../../../index.ts') : authoring;
-
-async function answer(): Promise<DraftCompileResult> {
+async function answer({ path, text, more, acts }: DraftText, finality: object): Promise<DraftCompileResult> {
   try {
     say('@running the file');
     const virtualModules = { 'composite-finality': finality, xstate };
@@ -80,13 +77,19 @@ async function answer(): Promise<DraftCompileResult> {
   }
 }
 
-// The user's code runs with substitutes for the clocks and `Math.random`.
-wrapClockAndRandom();
-/** The file must give the same draft every time, or results could not be reproduced. */
-const first = JSON.stringify(await answer());
-/** The file has printed its output once, so the second run is silenced. */
-process.stdout.write = () => true;
-process.stderr.write = () => true;
-const again = JSON.stringify(await answer());
-say(`=${first === again ? first : JSON.stringify(NOT_DETERMINISTIC)}`);
-process.exit(0);
+/** Ends the process. `loadLibrary` imports the library's entry, for a file that needs more than the names for authors. */
+export async function readDraftFile(loadLibrary: () => Promise<object>): Promise<never> {
+  const file = JSON.parse(readFileSync(0, 'utf8')) as DraftText;
+  const authoring = exportsForAuthors();
+  const finality = mayNeedLibrary(file.text, authoring) ? await loadLibrary() : authoring;
+  // The user's code runs with substitutes for the clocks and `Math.random`.
+  wrapClockAndRandom();
+  /** The file must give the same draft every time, or results could not be reproduced. */
+  const first = JSON.stringify(await answer(file, finality));
+  /** The file has printed its output once, so the second run is silenced. */
+  process.stdout.write = () => true;
+  process.stderr.write = () => true;
+  const again = JSON.stringify(await answer(file, finality));
+  say(`=${first === again ? first : JSON.stringify(NOT_DETERMINISTIC)}`);
+  process.exit(0);
+}

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { runConformance } from '../../../index.ts';
-import { Postgres, serverFolder } from '../../runs/extras/campaigns/postgres.ts';
+import { Postgres, serverFolder } from '../../postgres.ts';
 import { PROGRAMS } from './run.ts';
 
 const FILE = join(PROGRAMS, 'pool.mjs');

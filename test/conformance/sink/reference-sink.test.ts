@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { inProcessTarget, type TargetHost } from '../../../conformance/harness/process/targets/in-process.ts';
 import { runSuite } from '../../../conformance/harness/runner/suite.ts';
+import type { Row } from '../../../conformance/kit/sink/options.ts';
 import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import { SINK } from '../../../conformance/sink/role.ts';
-import type { Row } from '../../../extras/production/sink/index.ts';
 
 /** The values of one table in what was written. */
 const tableIn = (rows: readonly Row[], table: string): { readonly state: string; readonly reservationId: string }[] =>

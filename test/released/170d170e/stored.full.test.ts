@@ -1,4 +1,4 @@
-/** What grew in the files of 170d170e. ../stored.slow.test.ts opens its records, its shards and its policies. */
+/** What grew in the files of 170d170e. package/test/released/stored.slow.test.ts opens its records, its shards and its policies. */
 import { spawn } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

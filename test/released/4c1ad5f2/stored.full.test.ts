@@ -1,4 +1,4 @@
-/** What is new in the files of 4c1ad5f2. ../stored.slow.test.ts opens its records, its shards and its policies. */
+/** What is new in the files of 4c1ad5f2. package/test/released/stored.slow.test.ts opens its records, its shards and its policies. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,4 +1,4 @@
-/** The kinds of files that 54ba82cd added. ../stored.slow.test.ts opens its records, its shards and its policy. */
+/** The kinds of files that 54ba82cd added. package/test/released/stored.slow.test.ts opens its records, its shards and its policy. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';

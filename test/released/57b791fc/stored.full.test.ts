@@ -1,4 +1,4 @@
-/** What grew in the files of 57b791fc. ../stored.slow.test.ts opens its records, its shards and its policy. */
+/** What grew in the files of 57b791fc. package/test/released/stored.slow.test.ts opens its records, its shards and its policy. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What grew in the files of e59c3cc5. ../stored.slow.test.ts opens its records, its shards and its policy. */
+/** What grew in the files of e59c3cc5. package/test/released/stored.slow.test.ts opens its records, its shards and its policy. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';

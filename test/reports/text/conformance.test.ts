@@ -5,7 +5,7 @@ import { sanitizedLine } from '../../../reports/characters.ts';
 import { NO_COLOURS } from '../../../reports/colours.ts';
 import { caseCountsAtLevel } from '../../../reports/conformance-checks.ts';
 import { conformanceText } from '../../../reports/text/conformance.ts';
-import { EFFECTS, ROLES } from '../../../runs/roles.ts';
+import { allRoles } from '../../../runs/roles.ts';
 import { anyConformance, anyText } from '../arbitraries.ts';
 
 test.prop([anyConformance])(
@@ -20,7 +20,9 @@ test.prop([anyConformance])(
   },
 );
 
-const anyRole = fc.constantFrom(...[...ROLES, EFFECTS].map(({ name }) => name as ConformanceResult['role']));
+const anyRole = fc.constantFrom(
+  ...[...allRoles(), { name: 'effects' }].map(({ name }) => name as ConformanceResult['role']),
+);
 
 test.prop([anyConformance, anyRole, fc.array(anyText, { maxLength: 30 })])(
   'a run of any role that passes without a remark takes at most 12 lines, whatever else it has to say',

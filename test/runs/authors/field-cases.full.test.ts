@@ -32,7 +32,7 @@ function judged(
 const fallen = ({ violations }: BlockResult): readonly PropertyId[] =>
   PROPERTIES.flatMap(({ id }, index) => ((violations[index] ?? 0) > 0 ? [id] : []));
 
-/** On every change, test/properties/field-cases.test.ts judges the stored trace of each. */
+/** On every change, package/test/properties/field-cases.test.ts judges the stored trace of each. */
 describe.each(FIELD_CASES)('$id: $symptom', (each) => {
   it('gets the verdict of the table', () => {
     const hasAllViolations = (seen: BlockResult) => each.violates.every((id) => fallen(seen).includes(id));

@@ -18,8 +18,10 @@ test('vitest has each test file in one set, and .ci/run runs all sets but "full"
   const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
   const { scripts } = JSON.parse(read('package.json'));
   expect(read('.ci/run')).toMatch(/^test_step .* npm test --\n[\s\S]*^test_step .* npm run test:slow --\n/m);
-  const inRun = [...`${scripts.test} ${scripts['test:slow']}`.matchAll(/--project (\w+)/g)].map(([, name]) => name);
-  expect(new Set(listed.map(({ projectName }) => projectName))).toEqual(new Set([...inRun, 'full', 'realtime']));
+  const inRun = [...`${scripts.test} ${scripts['test:slow']}`.matchAll(/--project "?(\w+)/g)].map(([, name]) => name);
+  expect(new Set(listed.map(({ projectName }) => projectName.split(' ')[0]))).toEqual(
+    new Set([...inRun, 'full', 'realtime']),
+  );
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** Generated: `CHECKS=full npx vitest run test/extras/production/conformance/coordinator/paths.slow.test.ts --update`. */
+/** Generated: `CHECKS=full npx vitest run extras/production/test/conformance/coordinator/paths.slow.test.ts --update`. */
 import type { ChartPath } from './scenario.ts';
 
 /** Of the machines, as far as the faults of the search lead them. */

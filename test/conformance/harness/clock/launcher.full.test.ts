@@ -14,7 +14,7 @@ import { folder } from '../../../bin/folder.ts';
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const TIMERS = at('programs/timers.go');
-const WAITS = at('../../../extras/effects/clock/programs/waits.c');
+const WAITS = at('../../../../extras/effects/test/clock/programs/waits.c');
 const SLOWLY = { timeout: 60_000 };
 
 const { path, remove } = folder();

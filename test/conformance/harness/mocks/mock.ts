@@ -7,7 +7,7 @@ import { orderFieldOfCall } from '../../../../conformance/harness/mocks/matching
 import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
 import { httpReply, httpRequest, matchToRoute } from '../../../../conformance/harness/mocks/request.ts';
 import { asText, parseUntrustedJson } from '../../../../conformance/io/values.ts';
-import { specOfOlder } from '../../../extras/effects/older-files.ts';
+import { specOfOlder } from '../effects-file/older-files.ts';
 
 /** The status, the new states, and the JSON of the answer or else its type and text. */
 type Told = readonly [status: number, moved: string, body: unknown];

@@ -6,7 +6,7 @@ import pg from 'pg';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
 import { checkWithoutThrowing } from '../../../../runs/fast-check/details.ts';
-import { PASSWORD, Postgres, serverFolder } from '../../../runs/extras/campaigns/postgres.ts';
+import { PASSWORD, Postgres, serverFolder } from '../../../postgres.ts';
 import { sampleOf, searchRows, sizeOf } from '../../../search.ts';
 import { postOnly } from '../file-wallet.ts';
 import { expectCaught, POSTGRES_BUGS } from '../ledger-bugs.ts';

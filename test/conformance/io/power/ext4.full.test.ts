@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { isRoot } from '../../../extras/production/conformance/log/servers.ts';
 import { diskAt, filesIn, runPython } from './machine.ts';
 
 const SEQUENCES = 150;
@@ -105,7 +104,7 @@ const firstLost = (live: string, model: string, real: string): number =>
   [...model].findIndex((byte, at) => byte === live[at] && byte !== real[at]);
 
 test('whatever the model calls durable is in the copy of a mounted ext4', async ({ skip, annotate }) => {
-  skip(!isRoot(), 'only root can mount an image');
+  skip(process.getuid?.() !== 0, 'only root can mount an image');
   const folder = mkdtempSync(join(tmpdir(), 'finality-ext4-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const empty = join(folder, 'image');

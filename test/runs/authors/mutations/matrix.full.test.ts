@@ -8,7 +8,7 @@ import { MachineTable } from '../../../../model/machine/table.ts';
 import { EXPECTED_VERDICTS } from '../../../../model/registry/index.ts';
 import type { MutationMatrixResult } from '../../../../properties/results/matrix-result.ts';
 import { judgeControl } from '../../../../runs/authors/mutations/judge-control.ts';
-import { MATRIX_IDS, mutationMatrix } from '../../../../runs/authors/mutations/matrix.ts';
+import { matrixIds, mutationMatrix } from '../../../../runs/authors/mutations/matrix.ts';
 import type { DraftWithSuffix } from '../../../../runs/authors/mutations/mutants.ts';
 import { necessityOf } from '../../../../runs/authors/mutations/necessity.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
@@ -44,7 +44,7 @@ describe('the recorded matrix', () => {
     expect([
       ...recorded.rows.map(({ mutation }) => mutation),
       ...recorded.controls.map((each) => each.control),
-    ]).toEqual(MATRIX_IDS);
+    ]).toEqual(matrixIds());
     expect(recorded.rows.filter(({ outcome, bounded }) => outcome !== 'killed' || bounded !== null)).toEqual([]);
     expect(recorded.controls.filter(({ verdict }) => verdict !== 'held')).toEqual([]);
     expect(recorded.necessity).toEqual(necessityOf(recorded.rows));

@@ -6,7 +6,8 @@ import { STRICT_EXAMPLE_PATH } from '../../../../runs/inputs/examples.ts';
 import { isIn, send } from '../../generic/fixture.ts';
 
 const pitfall = async (name: string) =>
-  (await import(new URL(`../../../extras/own-models/systems/pitfalls/${name}.mjs`, import.meta.url).href)).default;
+  (await import(new URL(`../../../../extras/own-models/test/systems/pitfalls/${name}.mjs`, import.meta.url).href))
+    .default;
 
 async function asDraft(system: object) {
   const draft = { extends: 'reference', network: { loses: false, repeats: false }, ...system };

@@ -1,0 +1,3 @@
+import { describeBatches } from '../../../../package/test/conformance/describe-batches.ts';
+
+describeBatches('delegator');

@@ -1,3 +1,0 @@
-import { describeBatches } from '../../../conformance/describe-batches.ts';
-
-describeBatches('agent');

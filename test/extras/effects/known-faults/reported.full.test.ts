@@ -1,8 +1,0 @@
-/** The programs after public bug reports in test/corpus/effects/reported/. */
-import { REPORTED } from './batches.ts';
-import { replayerOf } from './replay.ts';
-
-const { testReplays, testSearches } = replayerOf(REPORTED);
-
-testReplays();
-testSearches();
