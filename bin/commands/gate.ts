@@ -2,7 +2,7 @@
  * Defines `finality gate RUN… --policy FILE`, which decides whether the records of a pipeline meet the policy, and prints every reason. It also writes
  * policies and updates baselines. The decision itself is made by the pure code in `reports/policy`.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { Command } from 'commander';
 import {
   baselineSchema,
@@ -10,16 +10,19 @@ import {
   decisionJson,
   decisionText,
   EMPTY_BASELINE,
+  type InspectedRun,
   isMerged,
   policyOf,
   policySchema,
   type RecordWithPath,
+  sanitizedLine,
   standingOf,
   updatedBaseline,
 } from '../../reports/index.ts';
 import { placedChecksOf, splitByPlace } from '../../reports/policy/baseline.ts';
 import { withBugsOfRuns } from '../../reports/policy/known-bugs.ts';
 import type { Policy } from '../../reports/policy/policy.ts';
+import { droppedDemands, gapsOfPolicy } from '../../reports/policy/policy-gaps.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { STDIN } from '../../runs/files.ts';
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
@@ -87,9 +90,12 @@ Accept a failure for some time:
   finality gate latest --policy finality-policy.json --baseline finality-baseline.json --update-baseline \\
     --reason "the bank cannot release yet" --owner payments --expires 2027-03-31`,
     )
-    .action((runs: readonly string[], options: GateOptions) => {
+    .action(async (runs: readonly string[], options: GateOptions) => {
       try {
-        process.exitCode = gate(new GivenRuns(runsFrom(runs), options.writePolicy ?? options.policy ?? ''), options);
+        process.exitCode = await gate(
+          new GivenRuns(runsFrom(runs), options.writePolicy ?? options.policy ?? ''),
+          options,
+        );
       } catch (error) {
         if (error instanceof InputError) reportErrorToCi('The CI gate cannot decide', error);
         throw error;
@@ -97,33 +103,13 @@ Accept a failure for some time:
     });
 }
 
-function gate(given: GivenRuns, options: GateOptions): number {
+async function gate(given: GivenRuns, options: GateOptions): Promise<number> {
   const { named: runs, job } = given;
   const { writePolicy, dryRun = false } = options;
   /** This refuses an output path at which a file exists that this tool has not written. */
   refuseOverwritingOtherFiles(options);
   if (writePolicy !== undefined) {
-    /** A record of the kind `command` is the placeholder of a command that ended before it began a run. */
-    const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
-    if (judging.length === 0)
-      throw badInput(
-        'these records are of commands that were refused before they judged anything, so no policy can be made from them',
-        'correct the command, and run it again',
-      );
-    refuseUnfinished(judging);
-    for (const run of judging) {
-      /** A run's standing says whether the gate counts it, or else why not. */
-      const status = standingOf(run, run.record.header.job);
-      if (status.kind !== 'counts') printToStderr(`the CI gate will not count this run: ${status.why}`);
-    }
-    const records = judging.map(({ record }) => record);
-    // These runs have other files than those in the working folder or beside the policy.
-    const elsewhere = judging.filter(({ otherFiles }) => otherFiles?.here.length !== 0).map(({ record }) => record);
-    const derived = policyOf(
-      records,
-      elsewhere.filter(({ header }) => header.folder !== undefined),
-    );
-    writeUnlessDryRun(writePolicy, derived, dryRun);
+    await writePolicyOf(runs, writePolicy, dryRun);
     return 0;
   }
   const policy = policyFrom(options.policy);
@@ -142,6 +128,47 @@ function gate(given: GivenRuns, options: GateOptions): number {
   /** After a yes, this keeps the GitHub Action from failing the job because of these runs. */
   given.settle(decision);
   return exitCodeOfDecision(decision);
+}
+
+async function writePolicyOf(runs: readonly InspectedRun[], path: string, dryRun: boolean): Promise<void> {
+  /** A record of the kind `command` is the placeholder of a command that ended before it began a run. */
+  const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
+  if (judging.length === 0)
+    throw badInput(
+      'these records are of commands that were refused before they judged anything, so no policy can be made from them',
+      'correct the command, and run it again',
+    );
+  refuseUnfinished(judging);
+  for (const run of judging) {
+    /** A run's standing says whether the gate counts it, or else why not. */
+    const status = standingOf(run, run.record.header.job);
+    if (status.kind !== 'counts') printToStderr(`the CI gate will not count this run: ${status.why}`);
+  }
+  const records = judging.map(({ record }) => record);
+  // These runs have other files than those in the working folder or beside the policy.
+  const elsewhere = judging.filter(({ otherFiles }) => otherFiles?.here.length !== 0).map(({ record }) => record);
+  const derived = policyOf(
+    records,
+    elsewhere.filter(({ header }) => header.folder !== undefined),
+  );
+  const { roleNamed } = await import('../../runs/roles.ts');
+  const hasSearch = (role: string): boolean => roleNamed(role)?.generator !== undefined;
+  const gaps = [...gapsOfPolicy(derived, judging, hasSearch), ...droppedFrom(path, derived)];
+  writeUnlessDryRun(path, derived, dryRun);
+  for (const gap of gaps) printToStderr(sanitizedLine(gap));
+  if (gaps.length > 0)
+    printToStderr('If that is not meant, run all tests whole, and write the policy from all their records');
+}
+
+/** Says which demands of the policy in this file the new policy lacks. */
+function droppedFrom(path: string, next: Policy): readonly string[] {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return [];
+  try {
+    return droppedDemands(jsonFrom(path, policySchema), next);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return [`the old ${path} was no valid policy, so any of its demands may be dropped`];
+  }
 }
 
 /** A policy made from an unfinished run would demand nothing, and so accept anything. */

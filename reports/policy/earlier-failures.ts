@@ -52,8 +52,10 @@ export function reasonsForRunSetAside({ run, standing }: DisqualifiedRun, gate: 
 
 function unexcusedFailures(run: InspectedRun, about: string, excuses: DatedBaseline): readonly GateReason[] {
   const { end } = run.record;
-  const hasFailed = end !== null && end.conclusion !== 'held';
-  return hasFailed ? reasonsForRun(entryWithoutDemands(run, about), run, excuses).filter(isObjection) : [];
+  if (end?.conclusion === 'held') return [];
+  const objections = reasonsForRun(entryWithoutDemands(run, about), run, excuses).filter(isObjection);
+  /** That a run has no end is no failure of its program. */
+  return end === null ? objections.filter(({ answer }) => answer === 'no') : objections;
 }
 
 /**

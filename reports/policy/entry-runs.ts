@@ -4,11 +4,11 @@
  */
 
 import { nearestNameAdvice } from '../../properties/results/unknown-name.ts';
-import { planKeyOf, type RecordWithPath } from '../run/index.ts';
+import { planKeyOf, type RecordWithPath, type RunFact } from '../run/index.ts';
 import { isShortRun } from '../run/short-run.ts';
 import { effortOf, unconstrainedEffort } from './effort.ts';
 import type { GateInput } from './gate.ts';
-import { factsOf, hasSubjectOf, matchesEntry, type PolicyEntry } from './policy.ts';
+import { factsOf, hasFact, hasSubjectOf, matchesEntry, type PolicyEntry } from './policy.ts';
 import { type GateReason, isObjection } from './reason.ts';
 import { entryWithoutDemands, reasonsForRun } from './run-verdict.ts';
 import { shortfalls } from './shortfalls.ts';
@@ -52,7 +52,7 @@ function withLeftOpen(reason: GateReason, { effort = {} }: PolicyEntry, { record
 function whyTooFewRuns(
   entry: PolicyEntry,
   count: number,
-  { validRuns: counting, disqualifiedRuns: setAside }: GateInput,
+  { entries, validRuns: counting, disqualifiedRuns: setAside }: GateInput,
 ): string {
   const whySetAside = setAside.filter(({ run }) => matchesEntry(entry, run.record)).map(({ standing }) => standing.why);
   const whyOfOtherFolder = counting
@@ -69,7 +69,24 @@ function whyTooFewRuns(
   const found = count === 0 ? 'no run' : `${count} of ${entry.runs} runs`;
   const facts = Object.entries(entry.facts).map(([name, value]) => `${name} ${value}`);
   const wanted = `of kind ${entry.kind}${facts.length === 0 ? '' : ` with ${facts.join(', ')}`}`;
-  return `${found} ${wanted}${unknownFactsText(entry, counting)}`;
+  const unrequested = counting.filter(({ record }) => !entries.some((other) => hasSubjectOf(other, record)));
+  return `${found} ${wanted}${unknownFactsText(entry, counting) || otherFactsText(entry, unrequested)}`;
+}
+
+/** A run that no entry asks for may be the wanted one, with a target that has been moved or renamed. This names the run that differs in the fewest facts. */
+function otherFactsText({ kind, facts }: PolicyEntry, unrequested: readonly RecordWithPath[]): string {
+  const candidates = unrequested
+    .filter(({ record }) => record.header.kind === kind)
+    .map(({ path, record }) => {
+      const differs = ({ name }: RunFact): boolean => facts[name] !== undefined && !hasFact(record, name, facts[name]);
+      return { path, others: factsOf(record).filter(differs) };
+    });
+  const [nearest] = candidates
+    .filter(({ others }) => others.length > 0)
+    .sort((a, b) => a.others.length - b.others.length);
+  if (nearest === undefined) return '';
+  const others = nearest.others.map(({ name, value }) => `${name} ${value}`).join(', ');
+  return `; ${nearest.path} has ${others}. If that is the same test, write the policy again with --write-policy`;
 }
 
 /** A fact that no run of the entry's kind has is probably misspelt, and no run would ever match the entry. */

@@ -64,15 +64,18 @@ function isFinishedByAnother({ record }: InspectedRun, runs: readonly InspectedR
   return runs.some((other) => other.record.end !== null && hasSamePlan(other.record, record));
 }
 
+const violationsOf = ({ checks }: RunRecord): readonly string[] =>
+  checks.filter(isViolated).map(({ suite, subject, name }) => JSON.stringify([suite, subject, name]));
+
+/** Whether no violation is lost if the record `whole` replaces the record `part`. */
+export const hasViolationsOf = (whole: RunRecord, part: RunRecord): boolean =>
+  new Set(violationsOf(part)).isSubsetOf(new Set(violationsOf(whole)));
+
 /** Whether this is a shard, and one of `runs` is the complete run, with all violations of the shard. */
 export function isMerged({ record: shard }: RecordWithPath, runs: readonly RecordWithPath[]): boolean {
   if (!isShard(shard)) return false;
-  const violationsOf = ({ checks }: RunRecord): readonly string[] =>
-    checks.filter(isViolated).map(({ suite, subject, name }) => JSON.stringify([suite, subject, name]));
   return runs.some(({ record }) => {
     const isComplete = record.end !== null && !isShard(record);
-    if (!isComplete || !hasSamePlan(record, shard) || !isSameBuild(record, shard)) return false;
-    const merged = new Set(violationsOf(record));
-    return violationsOf(shard).every((violation) => merged.has(violation));
+    return isComplete && hasSamePlan(record, shard) && isSameBuild(record, shard) && hasViolationsOf(record, shard);
   });
 }

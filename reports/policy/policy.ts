@@ -124,7 +124,7 @@ export function testsSameSubject(a: RunRecord, b: RunRecord): boolean {
   return b.header.kind === kind && identifying.every(isShared);
 }
 
-const hasFact = (record: RunRecord, name: string, value: string | number): boolean =>
+export const hasFact = (record: RunRecord, name: string, value: string | number): boolean =>
   factsOf(record).some((fact) => fact.name === name && hasValue(fact, String(value)));
 
 /** Only the default list has several scenarios, and a later release may add to the end of that list. */
@@ -189,7 +189,8 @@ export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunReco
 }
 
 /** Two entries have the same key if they are about the same runs. */
-const subjectKeyOf = ({ kind, facts }: PolicyEntry): string => JSON.stringify([kind, facts]);
+export const subjectKeyOf = ({ kind, facts }: Pick<PolicyEntry, 'kind' | 'facts'>): string =>
+  JSON.stringify([kind, Object.entries(facts).sort(byName)]);
 
 interface DerivedEntry {
   readonly run: RunRecord;

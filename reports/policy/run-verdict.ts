@@ -22,6 +22,9 @@ import type { GateReason } from './reason.ts';
 import { shortfalls } from './shortfalls.ts';
 import { caveatsOf, type InspectedRun } from './standing.ts';
 
+const HAS_NO_END =
+  'has no end: it was killed or interrupted, or is still going on; --resume goes on with it. A suite in a test runner must run all its tests';
+
 /** Returns every objection to the run, or a single yes if there is none. */
 export function reasonsForRun(entry: PolicyEntry, run: InspectedRun, excuses: DatedBaseline): readonly GateReason[] {
   const { path, record } = run;
@@ -31,12 +34,10 @@ export function reasonsForRun(entry: PolicyEntry, run: InspectedRun, excuses: Da
     answer,
     why,
   });
-  if (record.end === null) {
-    const why = `${path} has no end: it was killed or interrupted, or is still going on; --resume goes on with it. A suite in a test runner must run all its tests`;
-    return [reason('missing', why)];
-  }
+  const isFinished = record.end !== null;
+  /** Of a run without an end, only the violations say something. */
   const required = checksOfRun(record)
-    .filter((check) => check.required)
+    .filter((check) => check.required && (isFinished || isViolated(check)))
     .map((check) => ({ check, excuse: excuseFor(excuses.baseline, check, record) }));
   const unexcused = required.filter(({ excuse }) => excuse === undefined).map(({ check }) => check);
   /** One bug of a program usually fails many checks. Only one of those checks gets a row in the gate's table. */
@@ -47,10 +48,11 @@ export function reasonsForRun(entry: PolicyEntry, run: InspectedRun, excuses: Da
     const row = reason(objection.answer, objection.why);
     return [repeated.has(check) ? { ...row, repeatedCheck: check.name } : row];
   });
+  const failures = [...objectionsToChecks, ...unknownBugs(excuses.baseline, record).map((why) => reason('no', why))];
+  if (!isFinished) return [...failures, reason('missing', `${path} ${HAS_NO_END}`)];
   const objections = [
     ...shortfalls(entry, run),
-    ...objectionsToChecks,
-    ...unknownBugs(excuses.baseline, record).map((why) => reason('no', why)),
+    ...failures,
     ...gapsThatAreWarnings(record).map((why) => reason('missing', why)),
     ...signsOfEditing(record).map((why) => reason('missing', why)),
   ];

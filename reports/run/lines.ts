@@ -85,5 +85,5 @@ const byKey = (a: RunUnit, b: RunUnit): number => (a.key < b.key ? -1 : a.key > 
 
 const factLine = ({ name, value }: RunFact): string => JSON.stringify({ event: 'about', name, value });
 
-const checkLine = (check: Check): string =>
+export const checkLine = (check: Check): string =>
   JSON.stringify({ event: 'check', ...(inSchemaOrder(checkSchema, check) as Check) });

@@ -30,8 +30,10 @@ import {
   UnitDigestChain,
   unitLine,
 } from '../../reports/index.ts';
+import { isViolated } from '../../reports/policy/gate.ts';
 import { isWarningCheck } from '../../reports/remarks.ts';
 import { factsOfReport } from '../../reports/run/about.ts';
+import { checkLine } from '../../reports/run/lines.ts';
 import type { WorkJournal } from '../../sims/run/campaign/journal.ts';
 import { fileErrorText, writeAtomically } from '../files.ts';
 import { hasUnchangedDigest } from '../fingerprints/asked-files.ts';
@@ -169,10 +171,12 @@ export class OpenRun implements WorkJournal {
 
   /**
    * Ends the run with its result. An interrupted run keeps its unfinished file, so that `--resume` can go on with it.
+   * That file gets the violations so far, which the gate must name.
    */
   end(report: Report & { readonly interrupted?: boolean }, exitCode: number, plan = this.header.plan): RunRecord {
     const record = recordOf({ ...this.header, plan, build: this.buildNow() }, report, exitCode);
     if (report.interrupted === true) {
+      for (const check of record.checks.filter(isViolated)) this.file.append(() => checkLine(check));
       if (wasInterruptedByCtrlC()) this.file.append(() => INTERRUPTED_LINE);
       this.close();
     } else this.writeComplete(record);
@@ -218,7 +222,7 @@ export class OpenRun implements WorkJournal {
     }
     const isRegularFile = lstatSync(file.path).isFile();
     if (!isRegularFile) return;
-    if (!file.isChosen) file.path = renameCompleteRecord(file.path, this.header, text);
+    if (!file.isChosen) file.path = renameCompleteRecord(file.path, { ...record, header: this.header }, text);
     this.gating.ended(this.written);
     writeAtomically(envelopePath(file.path), envelopeJson(this.envelope));
   }

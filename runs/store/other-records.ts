@@ -1,13 +1,13 @@
 /**
  * What a run does with the records of earlier runs. The record of a failed or killed run is kept, so that a retry cannot
- * hide a failure from the gate. A record is removed only if it stands for missing work that a later run has done. That goes for an
- * interrupted run too, whatever its finished units show:
+ * hide a failure from the gate. A record is removed only if it stands for missing work that a later run has done, and has no
+ * violation that the later run lacks:
  *
  * | The earlier record | is removed once |
  * | --- | --- |
  * | the placeholder of a command | the same command opens a run |
  * | a suite whose program was missing | the same suite has run |
- * | a run that a person has interrupted | the same plan is complete |
+ * | a run that a person or a test runner has interrupted | the same plan is complete |
  * | an interrupted run of a few cases | all cases of its suite have run |
  *
  * A record's `end` is null until its run has finished, and has the conclusion `part` for a shard. The kind `conformance` is a run of `finality test`.
@@ -17,6 +17,7 @@ import { closeSync, existsSync, lstatSync, readFileSync, renameSync } from 'node
 import { dirname, join } from 'node:path';
 import { isObject } from '../../conformance/io/values.ts';
 import { INTERRUPTED_LINE, type RunFact, type RunHeader, RunReader, type RunRecord } from '../../reports/index.ts';
+import { hasViolationsOf, isViolated } from '../../reports/policy/gate.ts';
 import { isOfSameSuite } from '../../reports/policy/policy.ts';
 import { hasAllCases, isShortRun } from '../../reports/run/short-run.ts';
 import { readBytes } from '../files.ts';
@@ -33,8 +34,8 @@ import { RECORD_EXTENSION, removeRecordWithEnvelope, runName, storedRecordPaths 
 export function saveRecordBeforeOverwrite(path: string): void {
   const read = existsSync(path) && lstatSync(path).isFile() ? readRun(path) : undefined;
   if (read?.ok !== true) return;
-  const { header, units, end } = read.value;
-  const isHarmless = end === null ? units.length === 0 : end.exitCode === 0;
+  const { header, units, checks, end } = read.value;
+  const isHarmless = end === null ? units.length === 0 && !checks.some(isViolated) : end.exitCode === 0;
   /** The record may have been saved as UTF-16 or gzip. */
   const bytes = readFileSync(path);
   if (isHarmless || recordsOfSamePlan(header).some((other) => readFileSync(other).equals(bytes))) return;
@@ -45,9 +46,13 @@ export function saveRecordBeforeOverwrite(path: string): void {
 }
 
 /** Gives a complete record its final name, and returns its path. It removes the interrupted runs of the same plan. */
-export function renameCompleteRecord(path: string, header: RunHeader, text: string): string {
+export function renameCompleteRecord(path: string, record: RunRecord, text: string): string {
+  const { header } = record;
   const others = recordsOfSamePlan(header).filter((other) => other !== path && dirname(other) === dirname(path));
-  for (const other of others.filter(wasInterrupted)) removeRecordWithEnvelope(other);
+  for (const other of others) {
+    const interrupted = interruptedRunAt(other);
+    if (interrupted !== undefined && hasViolationsOf(record, interrupted)) removeRecordWithEnvelope(other);
+  }
   return renameByContent(path, header, text);
 }
 
@@ -84,11 +89,10 @@ export function removeRunsThatLackedProgram(record: RunRecord): void {
 /** Removes the interrupted runs of a few cases of the same suite, if `record` has all cases. */
 export function removeInterruptedShortRuns(record: RunRecord): void {
   if (!hasAllCases(record) || record.end?.conclusion === 'part') return;
-  for (const path of storedRecordPaths().filter(
-    (each) => runName(each).startsWith('conformance-') && wasInterrupted(each),
-  )) {
-    const read = readRun(path);
-    if (read.ok && isShortRun(read.value) && isOfSameSuite(read.value, record)) removeRecordWithEnvelope(path);
+  for (const path of storedRecordPaths().filter((each) => runName(each).startsWith('conformance-'))) {
+    const interrupted = interruptedRunAt(path);
+    if (interrupted === undefined || !isShortRun(interrupted)) continue;
+    if (isOfSameSuite(interrupted, record) && hasViolationsOf(record, interrupted)) removeRecordWithEnvelope(path);
   }
 }
 
@@ -108,10 +112,12 @@ export function recordsOfSamePlan(header: RunHeader): readonly string[] {
   });
 }
 
-function wasInterrupted(path: string): boolean {
+/** Returns the record if its run was interrupted. */
+function interruptedRunAt(path: string): RunRecord | undefined {
   /** Searching costs a fraction of reading, and few records have that line. */
   const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
-  if (!bytes.ok || !Buffer.from(bytes.value).includes(INTERRUPTED_LINE)) return false;
+  if (!bytes.ok || !Buffer.from(bytes.value).includes(INTERRUPTED_LINE)) return undefined;
   const reader = new RunReader();
-  return readRun(path, reader).ok && reader.isInterrupted;
+  const read = readRun(path, reader);
+  return read.ok && reader.isInterrupted ? read.value : undefined;
 }

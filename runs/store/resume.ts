@@ -6,6 +6,7 @@
  */
 import { existsSync } from 'node:fs';
 import { isOfSameCode, isSameJob, jobText, planKeyOf, type RunHeader, type RunUnit } from '../../reports/index.ts';
+import { isViolated } from '../../reports/policy/gate.ts';
 import { InputError, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
 import { recordsOfSamePlan } from './other-records.ts';
@@ -27,7 +28,7 @@ export function prepareResume(header: RunHeader, events: string | undefined): Ki
   }
   const read = readRun(path);
   if (!read.ok) throw new InputError(path, read.problems);
-  const { header: earlier, units, end } = read.value;
+  const { header: earlier, units, checks, end } = read.value;
   /** Releases differ in what they judge, so one run never has the work of two. The old record is kept for the gate. */
   if (earlier.release !== header.release && earlier.kind === header.kind) {
     notice(
@@ -55,8 +56,8 @@ export function prepareResume(header: RunHeader, events: string | undefined): Ki
   }
   notice(`goes on with ${runName(path)}: ${units.length} pieces of work are done`);
   if (units.length > 0) return { path, header: earlier, units };
-  /** The killed run had finished nothing. Its record is removed, since the new run takes its place. */
-  if (events === undefined) removeRecordWithEnvelope(path);
+  /** The killed run had finished nothing. Its record is removed, since the new run takes its place, unless it has a violation. */
+  if (events === undefined && !checks.some(isViolated)) removeRecordWithEnvelope(path);
   return undefined;
 }
 

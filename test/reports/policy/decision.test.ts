@@ -107,6 +107,13 @@ describe('a gate', () => {
   test.each([
     ['no run', null, 'missing', 'no run of kind conformance'],
     ['a run of another target', run(GOOD.checks, { target: 'stdio:other' }), 'missing', 'no run of kind'],
+    [
+      'a moved target',
+      run(GOOD.checks, { target: 'stdio:pay/sink' }),
+      'missing',
+      'has target stdio:pay/sink. If that is the same test, write the policy again',
+    ],
+    ['a violation in a run that never ended', { ...BAD, end: null }, 'no', 'CEF-TIM-06 is violated'],
     ['a run that never ended', { ...GOOD, end: null }, 'missing', 'it was killed'],
     ['one shard', { ...GOOD, end: { conclusion: 'part', exitCode: 0 } }, 'missing', 'merge it'],
     ['an older suite', run(GOOD.checks, { suite: '0.8' }), 'no', 'suite is 0.8, and must be at least 0.9'],

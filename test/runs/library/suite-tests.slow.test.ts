@@ -180,6 +180,40 @@ test('a suite leaves one record, which counts only if it is whole and its source
   expect(judged().code).toBe(1);
 });
 
+test('a retry does not hide a failure at which the runner has stopped, and nor does an edit before a smaller run', async () => {
+  await shown(cards(), { ...FEW, ...STORED });
+  gate('--write-policy', 'policy.json');
+  await shown(cards(leavesNoMark), { ...FEW, ...STORED }, /plain|hooks-overtaking:/);
+  await shown(cards(), { ...FEW, ...STORED });
+  expect(judged()).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('hooks-overtaking is violated: HOOK-RELEASE'),
+  });
+  writeFileSync('cards.txt', 'changed');
+  await shown(cards(), { cases: ['hooks-plain'], ...STORED });
+  expect(judged().out.replace(/\s+/g, ' ')).toContain('It did not pass, and that stands');
+  await shown(cards(), { ...FEW, ...STORED });
+  expect(judged().code).toBe(0);
+});
+
+test('a whole run replaces a stopped one that has the same failures', async () => {
+  await shown(cards(leavesNoMark), { ...FEW, ...STORED }, /plain|hooks-overtaking:/);
+  await shown(cards(leavesNoMark), { ...FEW, ...STORED });
+  expect(records()).toHaveLength(1);
+});
+
+test('--write-policy says what the policy leaves out, and what the replaced one had', async () => {
+  await shown(cards(), { ...FEW, ...STORED });
+  await shown(cards(), { ...FEW, ...STORED, name: 'refunds' });
+  gate('--write-policy', 'policy.json');
+  rmSync('.finality', { recursive: true });
+  await shown(cards(), { cases: ['hooks-plain'], ...STORED });
+  const { err } = gate('--write-policy', 'policy.json');
+  expect(err).toContain('"conformance of the hooks" leaves out all cases but hooks-plain; the random schedules');
+  expect(err).toMatch(/is weaker than in the old policy: it drops \d checks: .*hooks-overtaking-restart/);
+  expect(err).toContain('the entry "conformance of the refunds (hooks)" is dropped');
+});
+
 /** The books of these hooks are in memory, where the whole suite neither sees them nor can let time pass. */
 const WHOLE = { ...STORED, acceptWarnings: ['books-not-seen', 'clock-not-moved:hooks'] };
 
