@@ -4,27 +4,11 @@
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { Socket } from 'node:net';
-import type { DatabaseSync, StatementSync } from 'node:sqlite';
-import { fieldsOf } from '../../io/fields.ts';
-import type { SourceLogEntry, SqliteEntry } from './entries.ts';
+import type { SourceLogEntry } from './entries.ts';
 import { Origins } from './origins.ts';
+import { type Around, traceSqlite } from './sqlite-tracer.ts';
 
 type Method = (this: object, ...values: unknown[]) => unknown;
-/** Runs in place of a wrapped method. `proceed` calls the original method with the same arguments. */
-type Around = (self: object, values: readonly unknown[], proceed: () => unknown) => unknown;
-
-/** These statements only set the database up, and are not logged. */
-const SETS_SQLITE_UP = /^\s*(pragma|create)\b/i;
-
-const textOrNull = (value: unknown): string | null => (value === null ? null : String(value));
-
-function resultOfSqlite(method: string, returned: unknown): Partial<SqliteEntry> {
-  if (method === 'run') return { changedRows: Number(fieldsOf(returned).changes) };
-  if (method === 'exec') return {};
-  const rows: readonly unknown[] = method === 'all' && Array.isArray(returned) ? returned : returned ? [returned] : [];
-  const columns = Object.entries(fieldsOf(rows[0])).map(([name, value]) => [name, textOrNull(value)]);
-  return { returnedRows: rows.length, firstRow: Object.fromEntries(columns) };
-}
 
 export class NodeTracer {
   private readonly isTraced: () => boolean;
@@ -33,8 +17,6 @@ export class NodeTracer {
   private readonly unwrappers: (() => void)[] = [];
   /** What was last logged for each socket, and how many bytes had come back by then. */
   private readonly lastWrites = new WeakMap<Socket, { readonly place: string; readonly bytesRead: number }>();
-  private readonly databases = new WeakMap<object, DatabaseSync>();
-  private readonly connections = new WeakMap<DatabaseSync, string>();
   private isClosed = false;
 
   /** `isTraced` says whether the code that is running is the user's, if the harness shares the process. */
@@ -47,7 +29,7 @@ export class NodeTracer {
       this.noteWrite(socket as Socket);
       return proceed();
     });
-    this.watchSqlite();
+    traceSqlite({ wrap: this.wrap.bind(this), add: this.add.bind(this), frames: () => this.origins.frames() ?? [] });
   }
 
   close(): void {
@@ -92,52 +74,5 @@ export class NodeTracer {
       this.add({ type: 'send', port: socket.localPort ?? 0, frames: hasNoResponseYet ? [] : frames });
     if (socket.connecting) socket.prependOnceListener('connect', add);
     else add();
-  }
-
-  private watchSqlite(): void {
-    const { DatabaseSync: Database, StatementSync: Statement } = process.getBuiltinModule('node:sqlite');
-    this.wrap(Database.prototype, 'prepare', (database, _values, proceed) => {
-      const statement = proceed() as object;
-      this.databases.set(statement, database as DatabaseSync);
-      return statement;
-    });
-    this.wrap(Database.prototype, 'exec', (database, [sql], proceed) =>
-      this.executeAndLog(database as DatabaseSync, 'exec', () => String(sql), proceed),
-    );
-    for (const method of ['run', 'get', 'all'])
-      this.wrap(Statement.prototype, method, (statement, _values, proceed) =>
-        this.executeAndLog(
-          this.databases.get(statement),
-          method,
-          () => (statement as StatementSync).expandedSQL,
-          proceed,
-        ),
-      );
-  }
-
-  /** Executes a statement by `proceed`, and logs it with its result or its error. `textOf` has the parameters only after the execution. */
-  private executeAndLog(
-    database: DatabaseSync | undefined,
-    method: string,
-    textOf: () => string,
-    proceed: () => unknown,
-  ) {
-    if (database?.isOpen !== true) return proceed();
-    const isInTransaction = database.isTransaction;
-    const add = (result: Partial<SqliteEntry>): void => {
-      const connection = this.connections.getOrInsertComputed(database, () => crypto.randomUUID());
-      const [text, frames] = [textOf(), this.origins.frames() ?? []];
-      if (!SETS_SQLITE_UP.test(text))
-        this.add({ type: 'sqlite', connection, text, isInTransaction, frames, ...result });
-    };
-    try {
-      const returned = proceed();
-      add(resultOfSqlite(method, returned));
-      return returned;
-    } catch (error) {
-      const { errstr } = fieldsOf(error);
-      if (typeof errstr === 'string') add({ error: errstr });
-      throw error;
-    }
   }
 }

@@ -101,5 +101,7 @@ export class SourceLog {
     if (entry?.type === 'start') this.starts++;
     if (entry?.type === 'send') this.latest.set(entry.port, entry);
     if (entry?.type === 'sqlite') this.ofSqlite.push(entry);
+    const iterated = entry?.type === 'further row' ? this.ofSqlite.findLast(({ id }) => id === entry.id) : undefined;
+    if (iterated?.returnedRows !== undefined) iterated.returnedRows++;
   }
 }

@@ -3,7 +3,7 @@
  * The payloads, with their sizes in bytes:
  *
  *   greeting (server)     version\0, connection id (4), salt (8), filler (1), low capabilities (2), collation (1),
- *                         status (2), high capabilities (2), …
+ *                         status (2), high capabilities (2), length of the salt (1), filler (6), MariaDB's capabilities (4), …
  *   login (program)       capabilities (4), fixed fields (28), user\0, password hash (with its length), [database\0], [plugin\0], …
  *   change of the user    user\0, password hash (with its length), database\0, …
  */
@@ -13,10 +13,10 @@ import {
   afterInteger,
   afterString,
   BODY_AT,
+  integerAt,
   PAYLOAD_AT,
   packet,
   RESPONSE,
-  smallIntegerAt,
   stringAt,
   typeOf,
 } from './mysql-packets.ts';
@@ -28,6 +28,9 @@ const [WITH_DATABASE, COMPRESSION, TLS] = [0x0008, 0x0020, 0x0800];
 const [NAMES_PLUGIN, ZSTD, QUERY_ATTRIBUTES] = [0x0008, 0x0400, 0x0800];
 /** With these capabilities the proxy could not read the statements. */
 const [UNREADABLE_LOW, UNREADABLE_HIGH] = [COMPRESSION | TLS, ZSTD | QUERY_ATTRIBUTES];
+
+/** With this capability of MariaDB, the result of a prepared statement would lack the names and the types of its columns. */
+const CACHES_COLUMNS = 0x10;
 
 /** Offsets in a login, which has no type: its body begins with the capabilities. */
 const [FIXED_FIELDS_AT, USER_AT] = [BODY_AT + 4, BODY_AT + 32];
@@ -47,6 +50,9 @@ export function acceptGreeting(near: Socket, greeting: Buffer): Buffer {
   if (greeting.length < highAt + 2) return greeting;
   greeting.writeUInt16LE(greeting.readUInt16LE(lowAt) & ~UNREADABLE_LOW, lowAt);
   greeting.writeUInt16LE(greeting.readUInt16LE(highAt) & ~UNREADABLE_HIGH, highAt);
+  const ofMariadbAt = highAt + 2 + 1 + 6;
+  if (greeting.length > ofMariadbAt)
+    greeting.writeUInt8(greeting.readUInt8(ofMariadbAt) & ~CACHES_COLUMNS, ofMariadbAt);
   return greeting;
 }
 
@@ -67,7 +73,7 @@ export function rewriteLogin(
   // These are the four bytes of the capabilities, the lowest first.
   const [first = 0, second = 0, third = 0, fourth = 0] = login.subarray(BODY_AT, FIXED_FIELDS_AT);
   const hashAt = afterString(login, USER_AT);
-  const databaseAt = afterInteger(login, hashAt) + smallIntegerAt(login, hashAt);
+  const databaseAt = afterInteger(login, hashAt) + integerAt(login, hashAt);
   const restAt = (first & WITH_DATABASE) === 0 ? databaseAt : afterString(login, databaseAt);
   const database = chooseDatabase(restAt === databaseAt ? '' : stringAt(login, databaseAt));
   const capabilities = [

@@ -66,15 +66,16 @@ export const errorMessageOf = (error: Buffer): string => error.toString('utf8', 
 
 /** A length-encoded integer below 251 is one byte. A greater one begins with a marker, which gives its size. */
 export const MAX_ONE_BYTE_INTEGER = 250;
-const TWO_BYTES_FOLLOW = 252;
-const SIZE_BY_MARKER: Readonly<Record<number, number>> = { [TWO_BYTES_FOLLOW]: 3, 253: 4, 254: 9 };
+const SIZE_BY_MARKER: Readonly<Record<number, number>> = { 252: 3, 253: 4, 254: 9 };
 
 /** The offset behind the length-encoded integer at `at`. */
 export const afterInteger = (bytes: Buffer, at: number): number => at + (SIZE_BY_MARKER[bytes[at] ?? 0] ?? 1);
 
-/** Reads a length-encoded integer that is known to be below 65,536. */
-export const smallIntegerAt = (bytes: Buffer, at: number): number =>
-  bytes[at] === TWO_BYTES_FOLLOW ? bytes.readUInt16LE(at + 1) : (bytes[at] ?? 0);
+/** Reads a length-encoded integer that is below 2^48. */
+export function integerAt(bytes: Buffer, at: number): number {
+  const size = afterInteger(bytes, at) - at;
+  return size === 1 ? (bytes[at] ?? 0) : bytes.readUIntLE(at + 1, Math.min(size - 1, 6));
+}
 
 /** Reads a string that ends with a zero byte. */
 export const stringAt = (bytes: Buffer, at: number): string => bytes.toString('utf8', at, bytes.indexOf(0, at));

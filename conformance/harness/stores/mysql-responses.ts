@@ -14,10 +14,10 @@ import {
   continuesInNextPacket,
   ERROR_CODE,
   errorCodeOf,
-  MAX_ONE_BYTE_INTEGER,
+  integerAt,
   PAYLOAD_AT,
+  payloadTextOf,
   RESPONSE,
-  smallIntegerAt,
   typeOf,
 } from './mysql-packets.ts';
 import type { ResultSetHead } from './mysql-values.ts';
@@ -35,9 +35,17 @@ const isOldEof = (message: Buffer): boolean => message.length === PAYLOAD_AT + 4
 const statusIn = (okOrEof: Buffer): number =>
   okOrEof.readUInt16LE(isOldEof(okOrEof) ? PAYLOAD_AT + 2 : afterInteger(okOrEof, afterInteger(okOrEof, PAYLOAD_AT)));
 
-/** How many definitions follow the count of columns. MariaDB adds a byte 0 to the count if the client has them already. */
-const definitionsAfter = (count: Buffer): number =>
-  count[afterInteger(count, BODY_AT)] === 0 ? 0 : smallIntegerAt(count, BODY_AT);
+/** Several statements in one text, or the call of a procedure. */
+const MAY_HAVE_SEVERAL_RESULTS = /;\s*\S|\bcall\b/i;
+const UPSERT = /^\s*replace\b|\bon\s+duplicate\s+key\s+update\b/i;
+
+/** The server counts each row that an upsert has replaced as two. For several rows, the OK also has a text such as `Records: 3`. */
+function changedRowsIn(ok: Buffer, statement: string): number {
+  const affected = integerAt(ok, PAYLOAD_AT);
+  if (!UPSERT.test(statement)) return affected;
+  const [, records = 1] = /Records: (\d+)/.exec(payloadTextOf(ok)) ?? [];
+  return Math.min(affected, Number(records));
+}
 
 /** For each response: call `begin`, then `read` with each packet until it returns true, then `summarize`. */
 export class ResponseReader {
@@ -47,7 +55,9 @@ export class ResponseReader {
   result: ResultSetHead = { definitions: [] };
   /** The flags of `STATUS`, as the server has last sent them. */
   private status: number = STATUS.autocommit;
-  private mayHaveSeveralResults = false;
+  private statement = '';
+  /** The result whose rows are still coming. */
+  private counted: ResultSetHead | undefined;
   /** `columns` lasts until an EOF, so in the new form it includes the rows. */
   private position: 'start of result' | 'columns' | 'rows' = 'start of result';
   private wasLastPacketFull = false;
@@ -74,9 +84,9 @@ export class ResponseReader {
     this.status = STATUS.autocommit;
   }
 
-  begin(mayHaveSeveralResults: boolean): void {
+  begin(statement: string): void {
     this.result = { definitions: [] };
-    this.mayHaveSeveralResults = mayHaveSeveralResults;
+    this.statement = statement;
     this.position = 'start of result';
     this.wasLastPacketFull = false;
     this.definitionsLeft = 0;
@@ -96,13 +106,19 @@ export class ResponseReader {
     return type === RESPONSE.eof ? this.readEnd(message) : this.readDefinitionOrRow(message);
   }
 
+  /** Call this with every packet of the server, before `read`. The rows of a result go on passing after `read` has returned true. */
+  countRow(message: Buffer): void {
+    if (this.counted?.rowCount === undefined || continuesInNextPacket(message)) return;
+    if (typeOf(message) === RESPONSE.eof || typeOf(message) === RESPONSE.error) this.counted = undefined;
+    else this.counted.rowCount++;
+  }
+
   /** `first` is the first packet of the response, or undefined if none has come. The kind `value` stands for a result set. */
   summarize(first: Buffer | undefined): StatementResponse {
     if (first === undefined) return { kind: 'other', text: 'the connection closed' };
     if (typeOf(first) === RESPONSE.error) return { kind: 'error', text: `error ${errorCodeOf(first)}` };
     if (typeOf(first) === RESPONSE.ok) {
-      const rowCount = first[PAYLOAD_AT] ?? 0;
-      if (rowCount > MAX_ONE_BYTE_INTEGER) return { kind: 'ok', text: 'OK' };
+      const rowCount = changedRowsIn(first, this.statement);
       return { kind: 'ok', text: `OK ${rowCount}`, rowCount };
     }
     const { isEmpty, isBlank, firstRowDigest } = this;
@@ -129,7 +145,7 @@ export class ResponseReader {
     this.position = 'columns';
     if (!this.hasRow) this.result = { definitions: [] };
     this.awaitsFile = type === RESPONSE.localInfile;
-    this.definitionsLeft = definitionsAfter(message);
+    this.definitionsLeft = integerAt(message, BODY_AT);
     return this.awaitsFile;
   }
 
@@ -140,10 +156,11 @@ export class ResponseReader {
       this.result.definitions.push(message);
       return false;
     }
-    this.result.firstRow ??= message;
+    if (this.result.firstRow === undefined)
+      this.counted = Object.assign(this.result, { firstRow: message, rowCount: 1 });
     this.firstRowDigest ??= digestOf(message.subarray(BODY_AT));
     this.isEmpty = false;
-    return !this.mayHaveSeveralResults;
+    return !MAY_HAVE_SEVERAL_RESULTS.test(this.statement);
   }
 
   /** With a cursor, no rows follow the columns: the program fetches them later. */

@@ -4,7 +4,7 @@
  * COM_STMT_EXECUTE, and a *definition* is the packet that describes one column.
  */
 import { BODY_AT, COMMAND, MAX_ONE_BYTE_INTEGER, PAYLOAD_AT, typeOf } from './mysql-packets.ts';
-import { type Column, Cursor, emptyIfMalformed, type StatementValues, type Value } from './values.ts';
+import { type Column, Cursor, emptyIfMalformed, type StatementValues, type TypedValue, type Value } from './values.ts';
 
 export interface Prepared {
   readonly text: string;
@@ -17,6 +17,8 @@ export interface Prepared {
 export interface ResultSetHead {
   readonly definitions: Buffer[];
   firstRow?: Buffer;
+  /** It grows while the further rows pass. */
+  rowCount?: number;
 }
 
 interface Type {
@@ -25,7 +27,7 @@ interface Type {
 }
 
 const NULL_IN_TEXT_ROW = 0xfb;
-const TYPE = { float: 4, double: 5, null: 6 } as const;
+const TYPE = { float: 4, double: 5, null: 6, decimal: 246 } as const;
 /** TINY, SHORT, LONG, LONGLONG, INT24 and YEAR, by their codes. */
 const BYTES_OF_INTEGER: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };
 /** TIMESTAMP, DATE, TIME and DATETIME. */
@@ -35,6 +37,9 @@ const BYTES_BY_MARKER: Readonly<Record<number, number>> = { 252: 2, 253: 3, 254:
 const UNSIGNED = { ofColumn: 0x20, ofParameter: 0x80 } as const;
 /** An execution begins with the id of its statement (4 bytes), flags (1 byte) and a count of iterations (4 bytes). */
 const NULL_BITMAP_AT = PAYLOAD_AT + 9;
+
+const isNumber = ({ code }: Type): boolean =>
+  code in BYTES_OF_INTEGER || code === TYPE.float || code === TYPE.double || code === TYPE.decimal;
 
 const unsignedIn = (bytes: Buffer): bigint => BigInt(`0x${Buffer.from(bytes).reverse().toString('hex')}`);
 
@@ -68,7 +73,7 @@ export const listsParameterTypes = (execution: Buffer, { parameterCount }: Prepa
   execution[NULL_BITMAP_AT + bitmapSize(parameterCount)] === 1;
 
 /** Behind the bitmap of the NULLs come a flag, then two bytes for the type of each parameter if that flag is set, and then the values. */
-function parametersOf(execution: Buffer, { parameterCount, executionWithTypes }: Prepared): readonly Value[] {
+function parametersOf(execution: Buffer, { parameterCount, executionWithTypes }: Prepared): readonly TypedValue[] {
   if (parameterCount === 0 || executionWithTypes === undefined) return [];
   const typesAt = NULL_BITMAP_AT + bitmapSize(parameterCount) + 1;
   const types = new Cursor(executionWithTypes, typesAt);
@@ -76,7 +81,10 @@ function parametersOf(execution: Buffer, { parameterCount, executionWithTypes }:
   const [cursor, nulls] = [new Cursor(execution, values), execution.subarray(NULL_BITMAP_AT)];
   return Array.from({ length: parameterCount }, (_, index) => {
     const type = { code: types.byte(), isUnsigned: (types.byte() & UNSIGNED.ofParameter) !== 0 };
-    return hasBit(nulls, index) ? null : binaryValue(cursor, type);
+    return {
+      value: hasBit(nulls, index) ? null : binaryValue(cursor, type),
+      type: isNumber(type) ? 'number' : 'quoted',
+    };
   });
 }
 
@@ -95,11 +103,12 @@ function columnsOf({ definitions, firstRow }: ResultSetHead, isBinary: boolean):
   if (firstRow === undefined) return [];
   const columns = definitions.map(definitionIn);
   const cursor = new Cursor(firstRow, isBinary ? PAYLOAD_AT : BODY_AT);
-  if (!isBinary) return columns.map(({ name }) => ({ name, value: lengthEncoded(cursor) }));
-  const nulls = cursor.take(bitmapSize(columns.length + UNUSED_BITS));
+  const nulls = cursor.take(isBinary ? bitmapSize(columns.length + UNUSED_BITS) : 0);
+  const nextValue = (column: Type): Value => (isBinary ? binaryValue(cursor, column) : lengthEncoded(cursor));
   return columns.map((column, index) => ({
     name: column.name,
-    value: hasBit(nulls, index + UNUSED_BITS) ? null : binaryValue(cursor, column),
+    value: hasBit(nulls, index + UNUSED_BITS) ? null : nextValue(column),
+    type: isNumber(column) ? 'number' : 'text',
   }));
 }
 
@@ -109,5 +118,6 @@ export function mysqlValues(command: Buffer, prepared: Prepared | undefined, res
   return {
     parameters: hasParameters ? emptyIfMalformed(() => parametersOf(command, prepared)) : [],
     firstRow: result === undefined ? [] : emptyIfMalformed(() => columnsOf(result, typeOf(command) !== COMMAND.query)),
+    returnedRows: result?.rowCount,
   };
 }

@@ -37,8 +37,6 @@ const XA_VERB = /(?:^|;|\*\/)\s*xa\s+(\w+)/gi;
 /** `set autocommit = 1`, `begin` and `lock tables` commit the transaction that is open. */
 const COMMITS_IMPLICITLY =
   /^\s*(set\b[^;]*\bautocommit\s*=\s*(1|on|true)\b|begin\s*;?$|start transaction|(un)?lock tables?\b)/i;
-/** Several statements in one text, or the call of a procedure. */
-const MAY_HAVE_SEVERAL_RESULTS = /;\s*\S|\bcall\b/i;
 
 export function passMysql(proxied: ProxiedConnection): void {
   new MysqlProxy(proxied).start();
@@ -94,6 +92,7 @@ class MysqlProxy {
       guard?.failed(String(errorCodeOf(message)), errorMessageOf(message));
     if (!this.dropsResponses) this.relay.toProgram(this.isGreeted ? message : acceptGreeting(near, message));
     this.isGreeted = true;
+    this.responses.countRow(message);
     this.responseListener?.(message);
   }
 
@@ -186,7 +185,7 @@ class MysqlProxy {
   private async send(command: Buffer, isDelivered: boolean, text = ''): Promise<StatementResponse> {
     const { responses } = this;
     this.dropsResponses = !isDelivered;
-    responses.begin(MAY_HAVE_SEVERAL_RESULTS.test(text));
+    responses.begin(text);
     return responses.summarize(await this.exchange(command, (message) => responses.read(message)));
   }
 

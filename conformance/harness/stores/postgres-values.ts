@@ -3,7 +3,7 @@
  * Parse of its statement, or in the server's description of that statement.
  */
 import { BODY_AT } from './postgres-messages.ts';
-import { type Column, Cursor, emptyIfMalformed, type StatementValues, type Value } from './values.ts';
+import { type Column, Cursor, emptyIfMalformed, type StatementValues, type TypedValue, type Value } from './values.ts';
 
 /** A statement with the messages that describe it. A simple Query has no `parse`. */
 export interface Prepared {
@@ -20,6 +20,10 @@ export interface Portal {
 }
 
 const OID_OF_BOOLEAN = 16;
+/** The three integers, the two floats, and numeric. */
+const OIDS_OF_NUMBERS: readonly number[] = [20, 21, 23, 700, 701, 1700];
+/** With these, a client leaves the type of a parameter to the server. */
+const OIDS_OF_UNKNOWN: readonly number[] = [0, 705];
 const BINARY_FORMAT = 1;
 const NEGATIVE_SIGN = 0x4000;
 
@@ -94,11 +98,16 @@ function parameterTypesOf({ parse, parameterDescription }: Prepared): readonly n
   return parse === undefined ? [] : listOf(afterNames(parse), int32);
 }
 
-function parametersOf({ prepared, bind }: Portal): readonly Value[] {
+function parametersOf({ prepared, bind }: Portal): readonly TypedValue[] {
   if (bind === undefined) return [];
   const { formats, values } = fieldsOfBind(bind);
   const types = parameterTypesOf(prepared);
-  return values.map((bytes, index) => decoded(bytes, index, formats, types[index]));
+  return values.map((bytes, index) => {
+    const oid = types[index] ?? 0;
+    const value = decoded(bytes, index, formats, oid);
+    if (OIDS_OF_UNKNOWN.includes(oid)) return { value };
+    return { value, type: OIDS_OF_NUMBERS.includes(oid) ? 'number' : 'quoted' };
+  });
 }
 
 /** The name is followed by 18 bytes, of which the seventh to the tenth are the type. */
@@ -110,7 +119,11 @@ function columnsOf({ prepared: { rowDescription }, bind }: Portal, row: Buffer):
   const formats = bind === undefined ? [] : fieldsOfBind(bind).resultFormats;
   return values.map((bytes, index) => {
     const { name = '', type = 0 } = (described.length === values.length && described[index]) || {};
-    return { name, value: decoded(bytes, index, formats, type) };
+    return {
+      name,
+      value: decoded(bytes, index, formats, type),
+      type: OIDS_OF_NUMBERS.includes(type) ? 'number' : 'text',
+    };
   });
 }
 

@@ -6,16 +6,26 @@
 /** A value as text. It is null for NULL, and undefined if its binary form cannot be read. */
 export type Value = string | null | undefined;
 
-export interface Column {
+export interface TypedValue {
+  readonly value: Value;
+  /**
+   * `text` is any type of the server that is no number. A `quoted` value was sent as a string, as some drivers do for numbers too. The type is absent if
+   * nobody has stated it.
+   */
+  readonly type?: 'number' | 'text' | 'quoted' | undefined;
+}
+
+export interface Column extends TypedValue {
   /** Empty if the server has not named the column on this connection. */
   readonly name: string;
-  readonly value: Value;
 }
 
 export interface StatementValues {
-  readonly parameters: readonly Value[];
+  readonly parameters: readonly TypedValue[];
   /** The first row of the response. It is empty if there is none. */
   readonly firstRow: readonly Column[];
+  /** How many rows have come, if the server does not say so itself. */
+  readonly returnedRows?: number | undefined;
 }
 
 /** A message may be cut off, or may have a form that the decoder does not know. It then has no values. */

@@ -4,7 +4,7 @@
  *
  * | A value | is shown as |
  * | --- | --- |
- * | `1901`, `-19.01`, `true`, NULL | itself |
+ * | `1901`, `-19.01`, `true`, NULL | itself, unless `shown-values.ts` hides the number |
  * | the key of the third order | `'key-3'` |
  * | a longer string with that key, such as the JSON of a job | `'…key-3…'` |
  * | any other string, and a number that is as long as that of a card | `?` |

@@ -15,6 +15,7 @@ import { providerKeyOf } from '../../kit/sink/provider-key.ts';
 import { hookNameOfCall, isPostOfReleasedKey } from './calls.ts';
 import type { CallRecord, CompletedCall } from './facts.ts';
 import type { OwnedStatement } from './owners.ts';
+import { ShownValues } from './shown-values.ts';
 import type { StatementStep } from './statement-steps.ts';
 import { resultTextOf, type StatementStyle, statementTextOf } from './statement-text.ts';
 import { callOfStep, isStatement, type ReportStep, type StepList } from './step-list.ts';
@@ -110,9 +111,14 @@ export function withOrderNames({ orders }: Pick<Trace, 'orders'>, text: string):
 /** Returns the step list as a `Timeline`, which is the data of a sequence diagram. `codeFrame` has the lines of code around the violation. */
 export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, codeFrame }: Narration): Timeline {
   const { steps, names, marked } = stepList;
+  const shown = new ShownValues(
+    names,
+    orders,
+    steps.filter(isStatement).map(({ owned }) => owned.contents),
+  );
   const connections: object[] = [];
   const lines = steps.map((step) =>
-    isStatement(step) ? lineOfStatement(step, { names, isVerbose }, connections) : lineOfEvent(step),
+    isStatement(step) ? lineOfStatement(step, { shown, isVerbose }, connections) : lineOfEvent(step),
   );
   const isUsed = (party: string): boolean =>
     (party === 'reverse' && canReverse) || lines.some(({ from, to }) => from === party || to === party);

@@ -11,11 +11,10 @@
  * A statement without any name belongs to no order, whenever it has come. A job may run while a call is open, so a transaction belongs to no
  * call if a job is known to send the same statements. And a lookup asks for a key, so it gets no transaction that has only an account.
  */
-import type { Value } from '../../harness/stores/values.ts';
 import { isDefinite } from './calls.ts';
 import type { CallRecord, Order } from './facts.ts';
 import type { NamesOfOrders } from './names.ts';
-import { isWrite, type StatementContents, type StatementRecord } from './statements.ts';
+import { isWrite, type StatementContents, type StatementRecord, valuesIn } from './statements.ts';
 
 export interface OwnedStatement {
   readonly statement: StatementRecord;
@@ -42,16 +41,11 @@ export const wasOpenAt = (
 const isForAnyOf = (orders: readonly Order[], { order }: CallRecord): boolean =>
   orders.some((each) => each === order || each === order.parent);
 
-const valuesOf = ({ pieces, firstRow }: StatementContents): readonly Value[] => [
-  ...pieces.flatMap((piece) => (typeof piece === 'string' ? [] : [piece.value])),
-  ...firstRow.map(({ value }) => value),
-];
-
 /** Returns the statements of one transaction, each with the orders that it belongs to. */
 function withOrders(transaction: readonly StatementRecord[], names: NamesOfOrders): readonly Named[] {
   const read = transaction.map((statement) => {
     const contents = statement.contents();
-    const values = valuesOf(contents);
+    const values = valuesIn(contents).map(({ value }) => value);
     return { statement, contents, key: names.ordersIn(values, 'key'), account: names.ordersIn(values, 'account') };
   });
   const namedBy = (['key', 'account'] as const).find((kind) => read.some((each) => each[kind].length > 0));

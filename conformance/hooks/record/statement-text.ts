@@ -5,8 +5,8 @@
  */
 import type { Column } from '../../harness/stores/values.ts';
 import type { HookFault } from './fault.ts';
-import type { NamesOfOrders } from './names.ts';
 import type { OwnedStatement } from './owners.ts';
+import type { ShownValues } from './shown-values.ts';
 import { hasCommitted, isWrite, type StatementPiece } from './statements.ts';
 
 /** Without `verbose`, a longer statement loses its middle, and a row shows only its first columns. */
@@ -26,6 +26,7 @@ const HOLE = '\0';
 const MEANINGS_OF_ERRORS: Readonly<Record<string, string>> = {
   'error 23505': 'duplicate key',
   'error 23514': 'a check fails',
+  'error 25006': 'the server is read-only',
   'error 25P02': 'the transaction has failed before',
   'error 40001': 'serialization failure',
   'error 40P01': 'deadlock',
@@ -33,10 +34,11 @@ const MEANINGS_OF_ERRORS: Readonly<Record<string, string>> = {
   'error 1062': 'duplicate key',
   'error 1205': 'lock timeout',
   'error 1213': 'deadlock',
+  'error 1290': 'the server is read-only',
 };
 
 export interface StatementStyle {
-  readonly names: NamesOfOrders;
+  readonly shown: ShownValues;
   /** The statement is not shortened, and shows all its values. */
   readonly isVerbose: boolean;
 }
@@ -55,28 +57,29 @@ function shortened(code: string): string {
   return plain.replace(LONG_COLUMN_LIST, '$1 … $2').replace(LONG_RETURNING, '$1 …');
 }
 
-/** Returns the text of a statement. Each piece is code or a value, and `names.shown` hides the values that may be secret. */
-export function statementTextOf(pieces: readonly StatementPiece[], { names, isVerbose }: StatementStyle): string {
-  const values = pieces.flatMap((piece) => (typeof piece === 'string' ? [] : names.shown(piece.value, isVerbose)));
+/** Returns the text of a statement. Each piece is code or a value, and `shown` hides the values that may be secret. */
+export function statementTextOf(pieces: readonly StatementPiece[], { shown, isVerbose }: StatementStyle): string {
+  const values = pieces.flatMap((piece) => (typeof piece === 'string' ? [] : shown.textOf(piece, isVerbose)));
   const withHoles = pieces.map((piece) => (typeof piece === 'string' ? piece.replaceAll(HOLE, ' ') : HOLE)).join('');
   const code = withHoles.replace(/\s+/g, ' ').replace(/^ |[ ;]+$/g, '');
   const text = (isVerbose ? code : shortened(code)).replaceAll(HOLE, () => values.shift() ?? '?');
   if (text.length <= (isVerbose ? 20 : 1) * LONGEST_STATEMENT) return text;
   return isVerbose
-    ? statementTextOf(pieces, { names, isVerbose: false })
+    ? statementTextOf(pieces, { shown, isVerbose: false })
     : `${text.slice(0, LONGEST_STATEMENT / 2)} … ${text.slice(-LONGEST_STATEMENT / 2)}`;
 }
 
 /** A row leaves out the columns that would show nothing. An ORM may put its alias of the table before each name, as in `Account_free`. */
-function rowText(row: readonly Column[], { names, isVerbose }: StatementStyle): string {
+function rowText(row: readonly Column[], style: StatementStyle): string {
+  const { isVerbose } = style;
   const prefix = /^\w+?_/.exec(row[0]?.name ?? '')?.[0] ?? '';
   /** The rest of `anon_1` would be no name. */
   const hasPrefix =
     row.length > 1 && row.every(({ name }) => name.startsWith(prefix) && /^[a-z]/i.test(name.slice(prefix.length)));
   const columns = row
-    .map(({ name, value }) => ({
-      name: name.slice(hasPrefix ? prefix.length : 0),
-      shown: names.shown(value, isVerbose),
+    .map((column) => ({
+      name: column.name.slice(hasPrefix ? prefix.length : 0),
+      shown: style.shown.textOf(column, isVerbose),
     }))
     .filter(({ shown }) => shown !== '?' && shown !== "''")
     .map(({ name, shown }) => (row.length === 1 || !/^\w+$/.test(name) ? shown : `${name} ${shown}`));
@@ -86,14 +89,17 @@ function rowText(row: readonly Column[], { names, isVerbose }: StatementStyle): 
 const rows = (count: number): string => (count === 0 ? 'no row' : `${count} ${count === 1 ? 'row' : 'rows'}`);
 
 /** Describes the response of the store, with the first row that it has returned. The statement `isOpaque` if its store does not speak SQL. */
-function responseText({ statement, contents: { firstRow } }: OwnedStatement, style: StatementStyle): string {
+function responseText(
+  { statement, contents: { firstRow, returnedRows } }: OwnedStatement,
+  style: StatementStyle,
+): string {
   const { response, kind } = statement;
   if (response === undefined) return statement.isOpaque ? '' : 'no response yet';
   const meaning = MEANINGS_OF_ERRORS[response.text];
   if (response.kind === 'error') return meaning === undefined ? response.text : `${response.text} (${meaning})`;
   if (kind === 'commit' && !hasCommitted(statement)) return 'rolled back';
   const row = rowText(firstRow, style);
-  const { rowCount } = response;
+  const { rowCount = returnedRows } = response;
   if (rowCount === undefined) return row || (firstRow.length > 0 && !statement.isOpaque ? 'a row' : '');
   if (response.kind === 'ok' && !isWrite(statement)) return '';
   if (row === '') return rows(rowCount);

@@ -4,7 +4,7 @@
  */
 import type { SourceLine } from '../../../properties/results/timeline.ts';
 import { hasReturnedRows, reportsChangedRows, type StatementResponse } from '../../harness/events/events.ts';
-import type { Column, Value } from '../../harness/stores/values.ts';
+import type { Column } from '../../harness/stores/values.ts';
 import type { HookFault } from './fault.ts';
 
 /** A transaction of a store. A statement outside any transaction counts as a transaction of its own. */
@@ -18,15 +18,22 @@ export interface Transaction {
   readonly endedAt?: number;
 }
 
-/** A piece of a statement's code, or one of its values, which may be secret. */
-export type StatementPiece = string | { readonly value: Value };
+/** A piece of a statement's code, or one of its values, which may be secret. The `name` of a value is the code that says what it is for, such as `pin = ?`. */
+export type StatementPiece = string | Column;
 
 export interface StatementContents {
   readonly pieces: readonly StatementPiece[];
   readonly firstRow: readonly Column[];
+  /** How many rows have come, if the response does not say so. */
+  readonly returnedRows?: number | undefined;
   /** The text as the program has sent it, with its comments. Only SQL has it. */
   readonly text?: string;
 }
+
+export const valuesIn = ({ pieces, firstRow }: StatementContents): readonly Column[] => [
+  ...pieces.filter((piece) => typeof piece !== 'string'),
+  ...firstRow,
+];
 
 export interface StatementRecord {
   readonly transaction: Transaction;

@@ -25,7 +25,7 @@ export class SqliteLog {
 
   /** The statement has ended some time ago, and counts as having come now. */
   recordOf(entry: SqliteEntry): StatementRecord {
-    const { text, frames, isInTransaction } = entry;
+    const { text, frames, isInTransaction, parameters, firstRow = [] } = entry;
     const [shape, now] = [sqlShapeOf(text), preciseTime()];
     const kind = kindOfStatement(shape);
     const latest = this.transactions.get(entry.connection);
@@ -33,12 +33,11 @@ export class SqliteLog {
     const fresh = { connection: latest?.connection ?? {}, beganAt: now, endedAt: now, isSingle: kind !== 'begin' };
     const transaction = (isInTransaction && latest) || fresh;
     this.transactions.set(entry.connection, transaction);
-    const firstRow = Object.entries(entry.firstRow ?? {}).map(([name, value]) => ({ name, value }));
     return {
       transaction,
       shape,
       kind,
-      contents: () => contentsOf(text, 'postgres', { parameters: [], firstRow }),
+      contents: () => contentsOf(text, 'postgres', { parameters: parameters ?? [], firstRow }),
       beganAt: now,
       endedAt: now,
       response: responseOf(entry, kind),

@@ -46,8 +46,13 @@ function piecesOfCommand([name = '', ...args]: readonly string[]): readonly Stat
   const isCode = (argument: string, index: number): boolean =>
     (index === 1 && COMMAND_WITH_FIELD.test(command) && /^[a-z_]{2,16}$/i.test(argument)) ||
     (index > 1 && command === 'SET' && OPTION.test(argument));
+  /** The key and the field say what a value is, as in `HSET user:7 pin 4839`. */
+  const nameOf = (index: number): string => `${args[0]} ${args[index - 1] ?? ''}`;
   const shown = LOGIN.test(command) ? [] : args;
-  return [command, ...shown.flatMap((value, index) => [' ', isCode(value, index) ? value : { value }])];
+  return [
+    command,
+    ...shown.flatMap((value, index) => [' ', isCode(value, index) ? value : { name: nameOf(index), value }]),
+  ];
 }
 
 const beginningOf = (bytes: Buffer): string => bytes.toString('latin1', 0, BYTES_READ);
@@ -67,21 +72,21 @@ export function responseOf(reply: Buffer): StatementResponse {
   return code === undefined ? { kind: 'other', text: 'done' } : { kind: 'error', text: `error ${code}` };
 }
 
-/** Reads a reply of Redis that is one number, one string or nil. */
-function rowOf(reply: Buffer): readonly Column[] {
+/** Reads a reply of Redis that is one number, one string or nil. The words of its command serve as its name. */
+function rowOf(reply: Buffer, command: readonly string[]): readonly Column[] {
   const text = reply.toString('utf8', 0, BYTES_READ);
   if (/^([$*]-1|_)\r\n$/.test(text)) return [{ name: '', value: null }];
   const value = /^(?::|\$\d+\r\n)(.*)\r\n$/.exec(text)?.[1];
-  return value === undefined ? [] : [{ name: '', value }];
+  return value === undefined ? [] : [{ name: command.join(' '), value }];
 }
 
 /** `names` are the keys and accounts that the relay has found in the bytes. */
 export function contentsOfWrite(bytes: Buffer, names: readonly string[], reply: Buffer | undefined): StatementContents {
   const commands = redisCommandsIn(beginningOf(bytes));
   if (commands.length === 0) {
-    const pieces = [`${describeWrite(bytes).shape} for`, ...names.flatMap((value) => [' ', { value }])];
+    const pieces = [`${describeWrite(bytes).shape} for`, ...names.flatMap((value) => [' ', { name: '', value }])];
     return { pieces: names.length === 0 ? [describeWrite(bytes).shape] : pieces, firstRow: [] };
   }
   const pieces = commands.flatMap((command, index) => [index === 0 ? '' : '; ', ...piecesOfCommand(command)]);
-  return { pieces, firstRow: reply === undefined || commands.length > 1 ? [] : rowOf(reply) };
+  return { pieces, firstRow: reply === undefined || commands.length > 1 ? [] : rowOf(reply, commands.flat()) };
 }

@@ -81,7 +81,8 @@ export class Script {
       this.transactions.delete(name);
     }
     const firstRow = Object.entries(row ?? {}).map(([column, value]): Column => ({ name: column, value }));
-    const contents = () => contentsOf(text, 'postgres', { parameters, firstRow });
+    const contents = () =>
+      contentsOf(text, 'postgres', { parameters: parameters.map((value) => ({ value })), firstRow });
     const record: StatementRecord = { transaction, shape, kind, beganAt, wasHeld, contents, ...known };
     this.history.addStatement(record);
     const counts: Partial<Record<typeof kind, number>> = { read: Number(row !== undefined), update: 1, write: 1 };

@@ -7,7 +7,9 @@ import type { CreateHooks } from '../../../../conformance/kit/hooks/instance.ts'
 import { runConformance } from '../../../../runs/library/conformance.ts';
 
 const [IN_LITERAL, IN_PARAMETER, KNOWN_SECRET] = ['literal-of-vendor', 'parameter-of-vendor', 'value-of-variable'];
-const SCHEMA = 'CREATE TABLE accounts (name varchar(40), free bigint, a text, b text, c text, rate decimal(9, 2))';
+const [IN_TEXT_COLUMN, OF_SECRET_NAME] = ['4155550142', '483920'];
+const SCHEMA = `CREATE TABLE accounts (name varchar(40), free bigint, a text, b text, c text, rate decimal(9, 2),
+  contact varchar(12) DEFAULT '${IN_TEXT_COLUMN}', pin int DEFAULT ${OF_SECRET_NAME})`;
 
 interface Client {
   open(account: string, funds: number): Promise<unknown>;
@@ -19,7 +21,7 @@ interface Client {
 type Query = (sql: string, values: (string | number)[]) => Promise<readonly { readonly free?: unknown }[]>;
 
 const onSql = (query: Query, close: Client['close']): Client => ({
-  open: (account, funds) => query('INSERT INTO accounts VALUES (?, ?, NULL, NULL, NULL, 10.5)', [account, funds]),
+  open: (account, funds) => query('INSERT INTO accounts (name, free, rate) VALUES (?, ?, 10.5)', [account, funds]),
   debit: (account, amount) =>
     query(`UPDATE accounts SET free = free - ?, a = '${IN_LITERAL}', b = ?, c = ? WHERE name = ?`, [
       amount,
@@ -53,6 +55,8 @@ function onRedis(url: string): Client {
     open: (account, funds) => redis.hset(`account:${account}`, 'free', funds),
     async debit(account, amount) {
       await redis.set(`note:${account}`, IN_PARAMETER);
+      await redis.hset(`card:${account}`, 'pin', OF_SECRET_NAME);
+      await redis.hget(`card:${account}`, 'pin');
       await redis.hincrby(`account:${account}`, 'free', -amount);
     },
     free: async (account) => Number(await redis.hget(`account:${account}`, 'free')),
@@ -110,7 +114,8 @@ test.each([
     /> \d+ post\(key-\d\) (\S+ )?UPDATE accounts SET free = free - 19\d\d, a = \?, b = \?, c = \? WHERE/,
   );
   expect(text).toMatch(/WHERE name = 'account-\d' → name 'account-\d', free 9980\d\d, rate 10\.50/);
-  for (const secret of [IN_LITERAL, IN_PARAMETER, KNOWN_SECRET]) expect(everything).not.toContain(secret);
+  for (const secret of [IN_LITERAL, IN_PARAMETER, KNOWN_SECRET, IN_TEXT_COLUMN, OF_SECRET_NAME])
+    expect(everything).not.toContain(secret);
 });
 
 test('verbose shows the other values, but no secret of the environment', async () => {
@@ -122,5 +127,5 @@ test('verbose shows the other values, but no secret of the environment', async (
 test('Redis: a report has the commands with their numbers and names', async () => {
   const { text, everything } = await reportOn('redis', onRedis);
   expect(text).toMatch(/> \d+ post\(key-\d\) (\S+ )?HINCRBY '…account-\d…' free -19\d\d → 9980\d\d/);
-  expect(everything).not.toContain(IN_PARAMETER);
+  for (const secret of [IN_PARAMETER, OF_SECRET_NAME]) expect(everything).not.toContain(secret);
 });
