@@ -68,9 +68,14 @@ const MIN_SLICE_MS = 100;
 /**
  * Calls `then` after `ms`, and returns a function that cancels the call. It waits in slices of a tenth of `ms`, or of `MIN_SLICE_MS` if
  * that is longer, so a stall of this process counts as one slice at most. What has arrived by the end is read before `then` is called.
- * Unless the timer `keepsAlive`, the process may exit before it fires.
+ * Unless the timer `keepsAlive`, the process may exit before it fires. A slice does not count if the timer `isSuspended` at its end.
  */
-export function setStallTolerantTimeout(ms: number, then: () => void, keepsAlive = true): () => void {
+export function setStallTolerantTimeout(
+  ms: number,
+  then: () => void,
+  keepsAlive = true,
+  isSuspended = (): boolean => false,
+): () => void {
   let timer: NodeJS.Timeout | undefined;
   let isCanceled = false;
   const sliceMs = Math.max(MIN_SLICE_MS, ms / 10);
@@ -79,7 +84,12 @@ export function setStallTolerantTimeout(ms: number, then: () => void, keepsAlive
     if (!isCanceled) then();
   };
   const wait = (left: number): void => {
-    timer = left > sliceMs ? setTimeout(wait, sliceMs, left - sliceMs) : setTimeout(end, nonNegativeDelay(left));
+    const afterSlice = (): void => {
+      if (isSuspended()) wait(left);
+      else if (left > sliceMs) wait(left - sliceMs);
+      else void end();
+    };
+    timer = setTimeout(afterSlice, nonNegativeDelay(Math.min(left, sliceMs)));
     if (!keepsAlive) timer.unref();
   };
   wait(ms);

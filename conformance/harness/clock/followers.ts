@@ -28,7 +28,8 @@ const FIRST_LOOK_AT_TIMERS_MS = 5 * SECOND;
 /** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
 const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
 /** No client waits for the timers of these processes, and waking them after every jump would take much of a search. */
-const HOUSEKEEPING = /^postgres: (checkpointer|background writer|walwriter|(autovacuum|logical replication) launcher)/;
+const HOUSEKEEPING =
+  /^postgres: (checkpointer|background writer|wal(writer|sender|receiver)|startup|(autovacuum|logical replication) launcher)/;
 
 /** A message broker that the harness has started. Its processes, and all that descend from them, are stores. */
 interface Broker {

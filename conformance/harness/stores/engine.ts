@@ -86,6 +86,17 @@ export interface ServerWorkspace {
   run(program: string, words: readonly string[], variables?: object): Promise<void>;
 }
 
+/** Controls how a replica replays the log of its primary. A *position* is a place in that log. */
+export interface Replication {
+  /** Returns a position behind all that the primary has committed. */
+  positionOf(primary: HarnessConnection): Promise<string>;
+  /** Returns false once the replica has replayed the log up to this position, or if a lock of one of its clients holds the replay up. */
+  isCatchingUp(replica: HarnessConnection, position: string): Promise<boolean>;
+  /** The statements that pause and resume the replay. */
+  readonly pause: string;
+  readonly resume: string;
+}
+
 /** Starts a server, and connects to it. */
 interface ServerControl {
   /** The scheme of its URLs, and its usual port. */
@@ -96,8 +107,11 @@ interface ServerControl {
   /** Starts an empty server, and returns its administrator's account. With `acceptsAnyLogin`, no account needs a password. */
   start(
     workspace: ServerWorkspace,
-    acceptsAnyLogin?: boolean,
+    options?: { readonly acceptsAnyLogin?: boolean; readonly mayGetReplica?: boolean },
   ): Promise<{ readonly server: Process; readonly account: DatabaseAccount }>;
+  /** Starts a read replica of a running server of the harness, which `primary` administers. */
+  startReplica(workspace: ServerWorkspace, primary: DatabaseAccount): ReturnType<ServerControl['start']>;
+  readonly replication: Replication;
   /** Starts a server with all the data, logins and settings that a running server of the harness has. `original` administers that server. */
   startCopy?(workspace: ServerWorkspace, original: DatabaseAccount): ReturnType<ServerControl['start']>;
   /** A query that has a row if a copy would lack something of the connection's database: some of its rows, or a client such as a worker. */
@@ -140,14 +154,6 @@ interface Copying {
   creation(name: string, owner: string | undefined): string;
   /** Makes the database `name` as a copy of the database `template`, which `account` has filled. */
   copy(admin: HarnessConnection, template: string, name: string, account: DatabaseAccount): Promise<void>;
-  /** Like `copy`, for a database that has connections, on a server of the harness. An engine without this method can use `copy` for that. */
-  copyInUse?(
-    admin: HarnessConnection,
-    original: string,
-    name: string,
-    account: DatabaseAccount,
-    workspace: ServerWorkspace,
-  ): Promise<void>;
   /** Drops a database, also while it has connections. */
   drop(admin: HarnessConnection, name: string): Promise<void>;
   /** Returns the quoted names of the tables in the link's database. */

@@ -11,9 +11,16 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { optionalLibrary } from '../../io/libraries/optional.ts';
 import { isObject } from '../../io/values.ts';
 import { branchIdOf } from './branches.ts';
-import type { Engine, HarnessConnection } from './engine.ts';
+import type { Engine, HarnessConnection, ServerWorkspace } from './engine.ts';
 import { copyDatabase, copyRows, DISABLE_ROW_CHECKS_SQL, quoted } from './mysql-copy.ts';
 import { askForTls } from './mysql-login.ts';
+import {
+  MYSQL_REPLICATION,
+  PRIMARY_SETTINGS,
+  portTo,
+  replicaSettings,
+  statementsToFollow,
+} from './mysql-replication.ts';
 import { passMysql } from './mysql-wire.ts';
 import { SERVER_START_TIMEOUT_MS } from './server-workspace.ts';
 
@@ -93,25 +100,39 @@ function unrefSocketOf(client: unknown): void {
   socket.unref();
 }
 
+/** Starts an empty server, which gives `root` this password, and then runs the `statements`. */
+async function serve(
+  { folder, start, run }: ServerWorkspace,
+  password: string,
+  settings: readonly string[],
+  statements: readonly string[] = [],
+): ReturnType<Engine['start']> {
+  /** Without the driver, the server would only seem never to get ready. */
+  await driver();
+  const [path, first] = [join(folder, 'socket'), join(folder, 'first.sql')];
+  const common = ['--no-defaults', `--datadir=${join(folder, 'data')}`, ...SETTINGS];
+  writeFileSync(first, [`alter user root@localhost identified by '${password}'`, ...statements, ''].join(';\n'));
+  await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']);
+  const own = [`--socket=${path}`, '--skip-networking', `--init-file=${first}`, '--character-set-server=utf8mb4'];
+  return {
+    server: start('mariadbd', [...common, ...own, ...LONG_TIMEOUTS, ONE_PURGE_THREAD, ...settings]),
+    account: { address: { path }, user: 'root', password },
+  };
+}
+
 export const MYSQL: Engine = {
   scheme: 'mysql',
   port: 3306,
   folders: () => ['/usr/sbin', '/usr/libexec'],
-  async start({ folder, password: secret, start, run }, acceptsAnyLogin) {
-    /** Without the driver, the server would only seem never to get ready. */
-    await driver();
-    const password = acceptsAnyLogin ? '' : secret;
-    const [path, first] = [join(folder, 'socket'), join(folder, 'first.sql')];
-    const common = ['--no-defaults', `--datadir=${join(folder, 'data')}`, ...SETTINGS];
-    // The server runs this file at its start, which gives `root` its password.
-    writeFileSync(first, `alter user root@localhost identified by '${password}';\n`);
-    await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']);
-    const own = [`--socket=${path}`, '--skip-networking', `--init-file=${first}`, '--character-set-server=utf8mb4'];
-    return {
-      server: start('mariadbd', [...common, ...own, ...LONG_TIMEOUTS, ONE_PURGE_THREAD]),
-      account: { address: { path }, user: 'root', password },
-    };
+  start: (workspace, { acceptsAnyLogin, mayGetReplica } = {}) =>
+    serve(workspace, acceptsAnyLogin ? '' : workspace.password, mayGetReplica ? PRIMARY_SETTINGS : []),
+  async startReplica(workspace, primary) {
+    const { port, close } = await portTo(primary);
+    const replica = await serve(workspace, primary.password, replicaSettings(port), statementsToFollow(port, primary));
+    void replica.server.exited.then(close);
+    return replica;
   },
+  replication: MYSQL_REPLICATION,
   stopSignal: 'SIGKILL',
   async connect({ address, user, password, tls, allowPublicKeyRetrieval = false }, database) {
     const { createConnection } = await driver();

@@ -3,12 +3,13 @@
  *
  * A *claim* announces that the databases with a prefix belong to a run that is still alive.
  */
+import { randomBytes } from 'node:crypto';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';
 import { undefinedIfThrows } from '../../io/launch/tree.ts';
 import { parseUntrustedJson } from '../../io/values.ts';
-import type { DatabaseAccount, Engine, HarnessConnection, ServerWorkspace } from './engine.ts';
+import type { DatabaseAccount, Engine, HarnessConnection, Replication, ServerWorkspace } from './engine.ts';
 import { askForTls, passPostgresUnparsed } from './postgres-startup.ts';
 import { passPostgres } from './postgres-wire.ts';
 import { SERVER_START_TIMEOUT_MS } from './server-workspace.ts';
@@ -26,6 +27,27 @@ const SETTINGS = [
   'checkpoint_timeout=1d',
   'dynamic_shared_memory_type=mmap',
 ];
+/** A jump of the clock must not end the connection of a standby. Its replay waits for no query, and the primary keeps the rows that such a query needs. */
+const REPLICATION_SETTINGS = [
+  'wal_sender_timeout=0',
+  'wal_receiver_timeout=0',
+  'max_standby_streaming_delay=0',
+  'hot_standby_feedback=on',
+  'max_wal_senders=64',
+  'max_replication_slots=64',
+];
+
+/** A standby gets only the part of the log that is flushed. An asynchronous commit may not be, and then a message that commits at once flushes it. */
+const POSITION = `select case when pg_current_wal_insert_lsn() = pg_current_wal_flush_lsn() then pg_current_wal_flush_lsn()
+  else pg_logical_emit_message(true, 'finality', text '') end as position`;
+
+const REPLICATION: Replication = {
+  positionOf: async (primary) => String((await primary.rows(POSITION))[0]?.position),
+  isCatchingUp: async (replica, position) =>
+    (await replica.rows(`select where pg_last_wal_replay_lsn() >= '${position}'`)).length === 0,
+  pause: 'select pg_wal_replay_pause()',
+  resume: 'select pg_wal_replay_resume()',
+};
 
 const TABLES = `select format('%I.%I', nspname, relname) as name from pg_class join pg_namespace n on n.oid = relnamespace
   where relkind = 'r' and nspname !~ '^(pg_|information_schema$)' order by 1`;
@@ -75,9 +97,9 @@ const settingStatements = (target: string, where: string): string => `
 
 /**
  * The queries whose rows are the statements that make a copy. A template hands on only what is inside it, so its owner, its comment,
- * the rights on it and its settings are repeated. With `template0` as `content`, the copy is empty.
+ * the rights on it and its settings are repeated.
  */
-function copying(template: string, copy: string, content = template): readonly string[] {
+function copying(template: string, copy: string): readonly string[] {
   const name = `"${copy}"`;
   const templateRow = `(select * from pg_database where datname = '${template}') d`;
   /**
@@ -86,7 +108,7 @@ function copying(template: string, copy: string, content = template): readonly s
    * revoke all on database "copy" from public, ann     (NULL if the template has the default rights)
    */
   const creation = `select unnest(array[
-      format('create database ${name} template "${content}" owner %s connection limit %s', datdba::regrole, datconnlimit),
+      format('create database ${name} template "${template}" owner %s connection limit %s', datdba::regrole, datconnlimit),
       'comment on database ${name} is ' || quote_literal(shobj_description(oid, 'pg_database')),
       case when datacl is not null then format('revoke all on database ${name} from public, %s', datdba::regrole) end
     ]) as sql from ${templateRow}`;
@@ -121,9 +143,20 @@ function serve(workspace: ServerWorkspace, password: string): Awaited<ReturnType
     dataIn(workspace),
     '-k',
     folder,
-    ...SETTINGS.flatMap((each) => ['-c', each]),
+    ...[...SETTINGS, ...REPLICATION_SETTINGS].flatMap((each) => ['-c', each]),
   ]);
   return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };
+}
+
+/** Starts a server on a backup of the original. */
+async function serveBackup(
+  workspace: ServerWorkspace,
+  original: DatabaseAccount,
+  options: readonly string[] = [],
+): ReturnType<Engine['start']> {
+  const words = ['-D', dataIn(workspace), '--checkpoint=fast', '--no-sync', '--no-manifest', ...options];
+  await workspace.run('pg_basebackup', words, loginVariables(original));
+  return serve(workspace, original.password);
 }
 
 export const POSTGRES: Engine = {
@@ -133,7 +166,7 @@ export const POSTGRES: Engine = {
     (undefinedIfThrows(() => readdirSync(DEBIAN)) ?? [])
       .sort((a, b) => Number(b) - Number(a))
       .map((version) => join(DEBIAN, version, 'bin')),
-  async start(workspace, acceptsAnyLogin) {
+  async start(workspace, { acceptsAnyLogin } = {}) {
     const { folder, password, run } = workspace;
     const secret = join(folder, 'password');
     writeFileSync(secret, password);
@@ -145,11 +178,15 @@ export const POSTGRES: Engine = {
     await run('initdb', ['-D', dataIn(workspace), ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
     return serve(workspace, password);
   },
-  async startCopy(workspace, original) {
-    const words = ['-D', dataIn(workspace), '--checkpoint=fast', '--no-sync', '--no-manifest'];
-    await workspace.run('pg_basebackup', words, loginVariables(original));
-    return serve(workspace, original.password);
-  },
+  startCopy: serveBackup,
+  /** The slot makes the primary keep its log until the standby has it. */
+  startReplica: (workspace, primary) =>
+    serveBackup(workspace, primary, [
+      '--write-recovery-conf',
+      '--create-slot',
+      `--slot=${randomBytes(8).toString('hex')}`,
+    ]),
+  replication: REPLICATION,
   uncopyableStateQuery: `select 1 from pg_class where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0
     union select 1 from pg_stat_activity where datname = current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()`,
   stopSignal: 'SIGQUIT',
@@ -210,12 +247,6 @@ export const POSTGRES: Engine = {
   creation: (name, owner) => `create database ${name} owner ${owner ?? 'default'}`,
   async copy(admin, template, name) {
     for (const query of copying(template, name)) await runEach(admin, query);
-  },
-  async copyInUse(admin, original, name, account, { folder, run }) {
-    const dump = join(folder, `${name}.dump`);
-    for (const query of copying(original, name, 'template0')) await runEach(admin, query);
-    await run('pg_dump', ['--format=custom', '--no-sync', '--file', dump, original], loginVariables(account));
-    await run('pg_restore', ['--single-transaction', '--dbname', name, dump], loginVariables(account));
   },
   tables: async (link) => (await link.rows(TABLES)).map(({ name }) => String(name)),
   prepared: async (link) => (await link.rows(PREPARED)).map(({ xid }) => String(xid)),

@@ -57,7 +57,10 @@ export class DatabaseServer {
   private readonly processes: Process[] = [];
   private readonly clock: object | undefined;
   private readonly acceptsAnyLogin: boolean;
-  private original: DatabaseServer | undefined;
+  /** Replaces the start of an empty server, for a copy or a replica. */
+  private startFromOther: ((workspace: ServerWorkspace) => ReturnType<Engine['start']>) | undefined;
+  private readonly replicas: DatabaseServer[] = [];
+  private endsWithProcess = false;
   private copies = 0;
   private opened: Promise<Connection> | undefined;
   /** Resolves with the name of the template, once the setup has filled it. */
@@ -69,6 +72,8 @@ export class DatabaseServer {
   /** Ends with the latest work on the admin connection. */
   private adminQueue: Promise<unknown> = Promise.resolve();
 
+  /** Set this before the first use. MariaDB then keeps the log that a replica needs. */
+  mayGetReplica = false;
   /** Set once a server that takes any login has started. */
   userForEveryLogin: string | undefined;
 
@@ -120,15 +125,6 @@ export class DatabaseServer {
     return this.copyOf(await this.template(seed));
   }
 
-  /** Copies a database that has connections, and returns the name of the copy. */
-  async snapshotOf(original: string): Promise<string> {
-    const account = await this.account();
-    const { engine, workspace } = this;
-    const { copyInUse } = engine;
-    if (copyInUse === undefined || workspace === undefined) return this.copyOf(original);
-    return this.make((admin, name) => copyInUse(admin, original, name, account, workspace));
-  }
-
   /** Returns its name. */
   emptyDatabase(): Promise<string> {
     return this.make((admin, name) => admin.rows(this.engine.creation(name, this.tenancy?.login?.user)));
@@ -136,11 +132,22 @@ export class DatabaseServer {
 
   /** Call this before the first use. The server then starts with all that the other has, if its engine can do that. */
   startAsCopyOf(original: DatabaseServer): void {
-    this.original = original;
+    const { startCopy } = this.engine;
+    this.startFromOther = startCopy && (async (workspace) => startCopy(workspace, await original.account()));
+  }
+
+  /** Starts a read replica of this server of the harness, on the same clock. It stops when this server does. */
+  async startReplica(): Promise<DatabaseServer> {
+    const replica = new DatabaseServer(this.written, this.parent, this.clock);
+    replica.startFromOther = async (workspace) => this.engine.startReplica(workspace, await this.account());
+    this.replicas.push(replica);
+    await (this.endsWithProcess ? replica.endWithProcess() : replica.account());
+    return replica;
   }
 
   /** Starts a server that nobody closes. It does not keep this process alive, and stops when that exits. */
   async endWithProcess(): Promise<void> {
+    this.endsWithProcess = true;
     await this.account();
     (await this.opened)?.admin.unref();
     for (const each of this.processes) stopAtExit(each, this.engine.stopSignal);
@@ -167,6 +174,12 @@ export class DatabaseServer {
   }
 
   async close(): Promise<void> {
+    /** A replica that is still starting would otherwise start its next process afterwards. */
+    for (const replica of this.replicas.splice(0))
+      await replica
+        .account()
+        .finally(() => replica.close())
+        .catch(() => {});
     if (this.opened && this.tenancy) await this.withAdmin(async (admin) => this.tenancy?.end(admin)).catch(() => {});
     for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
       each.signal(this.engine.stopSignal);
@@ -176,16 +189,16 @@ export class DatabaseServer {
     await this.opened?.then(({ admin }) => admin.close()).catch(() => {});
   }
 
-  private connection(): Promise<Connection> {
-    this.opened ??= this.open().catch(failAs('the database cannot be reached'));
-    return this.opened;
-  }
-
   /** Runs `work` on the admin connection, after all earlier work. */
-  private withAdmin<T>(work: (admin: HarnessConnection) => Promise<T>): Promise<T> {
+  withAdmin<T>(work: (admin: HarnessConnection) => Promise<T>): Promise<T> {
     const done = this.adminQueue.then(async () => work((await this.connection()).admin));
     this.adminQueue = done.catch(() => {});
     return done;
+  }
+
+  private connection(): Promise<Connection> {
+    this.opened ??= this.open().catch(failAs('the database cannot be reached'));
+    return this.opened;
   }
 
   private async databases(): Promise<readonly string[]> {
@@ -269,11 +282,11 @@ export class DatabaseServer {
   }
 
   private async startOwnServer(): Promise<Connection> {
-    const { engine } = this;
+    const { engine, acceptsAnyLogin, mayGetReplica } = this;
     this.workspace = createServerWorkspace(this.parent, engine.folders(), this.processes, this.clock);
-    const copy = this.original && engine.startCopy?.(this.workspace, await this.original.account());
-    const { server, account } = await (copy ?? engine.start(this.workspace, this.acceptsAnyLogin));
-    if (this.acceptsAnyLogin) this.userForEveryLogin = account.user;
+    const { server, account } = await (this.startFromOther?.(this.workspace) ??
+      engine.start(this.workspace, { acceptsAnyLogin, mayGetReplica }));
+    if (acceptsAnyLogin) this.userForEveryLogin = account.user;
     let admin: HarnessConnection | undefined;
     await server.ready(async () => {
       admin = await engine.connect(account, undefined).catch(() => undefined);

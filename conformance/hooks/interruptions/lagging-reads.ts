@@ -1,30 +1,24 @@
 /**
- * Lets calls run while the read replica of their store lacks the last write. For example, an order is reserved, the store is copied, and
- * the order is posted. Its `lookup` then finds only the copy at the URL for reads, and must still be "done".
+ * Lets calls run while the read replica of their store lacks the last write. For example, an order is reserved, the replay of the replica is
+ * paused, and the order is posted. The replica then still shows the hold, and `lookup` must be "done" all the same.
  *
- * All calls share one copy. The suite reads the books only before and after the lag, since the vendor's ledger may rightly use the replica.
+ * All calls share one lag. The suite reads the books only before and after it, since the vendor's ledger may rightly use the replica.
  */
-import { sleep } from '../../io/clock.ts';
-import { summarizeThrown } from '../../io/thrown.ts';
+import { within } from '../../io/clock.ts';
 import { newAccount } from '../money/accounts.ts';
 import { isCall, type Transition } from '../order/machine.ts';
-import { isDefinite } from '../record/calls.ts';
 import type { CallToMake, CompletedCall } from '../record/facts.ts';
-import type { StoreSnapshot } from '../stores/store.ts';
+import { HOOK_TIMEOUT_MS } from '../record/retries.ts';
 import { fundsTakingHook, newCompetingOrder } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { applyEvents, orderForPath } from './transitions.ts';
 
-/** A client may need a try or two to notice that its connections were cut. */
-const TRIES = 3;
-const RETRY_MS = 50;
 const USUAL_AMOUNT = 1_800;
+/** A right hook may wait until the replica has caught up. So the lag ends if one write or call takes so long, well before its timeout. */
+const LONGEST_STEP_MS = HOOK_TIMEOUT_MS / 2;
 
 /** Makes the write that the replica is to miss, and returns the call that follows. It returns undefined if the write was not done. */
 type MissedWrite = () => Promise<CallToMake | undefined>;
-
-const usesReadReplica = ({ driver }: HooksTrial): boolean =>
-  driver.fixture.stores.some(({ readReplica }) => readReplica?.isUsed === true);
 
 /** One order takes two thirds of the funds of an account, and a second then asks for as much. That needs a ledger whose balances have `free`. */
 function lastFundsTaken({ driver }: HooksTrial): readonly MissedWrite[] {
@@ -40,74 +34,77 @@ function lastFundsTaken({ driver }: HooksTrial): readonly MissedWrite[] {
 async function writesToMiss(trial: HooksTrial, transitions: readonly Transition[]): Promise<readonly MissedWrite[]> {
   const writes = transitions[0]?.call === fundsTakingHook(trial.driver) ? [...lastFundsTaken(trial)] : [];
   for (const { call, path } of transitions) {
-    const last = path.findLastIndex((event) => isCall(event) && event !== 'lookUp');
-    if (last === -1) continue;
-    const order = await applyEvents(trial, orderForPath(trial, path), path.slice(0, last));
-    writes.push(async () => [call, await applyEvents(trial, order, path.slice(last))]);
+    const write = path.filter(isCall).findLast((hook) => hook !== 'lookUp');
+    const writesNothing = write === 'reserve' && (!trial.canReserve || path.includes('lack of funds'));
+    if (write === undefined || writesNothing) continue;
+    const at = path.lastIndexOf(write);
+    const order = await applyEvents(trial, orderForPath(trial, path), path.slice(0, at));
+    /** A checked lookup would read the books. */
+    const eventsAfterWrite = path.slice(at + 1).filter((event) => event !== 'lookUp');
+    writes.push(async () => {
+      const isDone = (await trial.driver.untilDone(write, order)) === 'done';
+      return isDone ? [call, await applyEvents(trial, order, eventsAfterWrite)] : undefined;
+    });
   }
   return writes;
 }
 
-async function takeSnapshots({ driver, findings }: HooksTrial): Promise<readonly StoreSnapshot[]> {
-  const snapshots: StoreSnapshot[] = [];
-  for (const replica of new Set(driver.fixture.stores.map(({ readReplica }) => readReplica))) {
-    if (replica?.isUsed !== true) continue;
-    await replica.takeSnapshot().then(
-      (snapshot) => snapshots.push(snapshot),
-      (error) => findings.gaps.add(`a read replica that lags, since ${summarizeThrown(error).message}`),
+/** Makes all writes and then the calls that follow them, while the replicas lag. No response is checked yet. */
+async function callsDuringLag(
+  { driver }: HooksTrial,
+  writes: readonly MissedWrite[],
+): Promise<readonly CompletedCall[]> {
+  const { readReplicas } = driver.fixture;
+  let lags = true;
+  async function endLag(): Promise<void> {
+    lags = false;
+    for (const replica of readReplicas) await replica.endLag();
+  }
+  async function endingLagIfSlow<Result>(step: Promise<Result>): Promise<Result> {
+    const hasEnded = await within(
+      step.then(() => true),
+      LONGEST_STEP_MS,
     );
+    if (hasEnded === undefined) await endLag();
+    return step;
   }
-  return snapshots;
-}
-
-/** Returns the first definite response, or else the first response. Only that one may be compared with the books from before all tries. */
-async function callWithRetries({ driver }: HooksTrial, [hook, order]: CallToMake): Promise<CompletedCall> {
-  const tries: CompletedCall[] = [];
-  driver.accounts?.markSuspectCall(hook, order);
-  while (tries.length < TRIES && tries.at(-1)?.hasTimedOut !== true) {
-    await sleep(RETRY_MS);
-    const called = await driver.call(hook, order);
-    driver.history.add({ type: 'call met', called, met: 'lagging reads' });
-    if (isDefinite(called.outcome)) return called;
-    tries.push(called);
+  const calls: CallToMake[] = [];
+  const completed: CompletedCall[] = [];
+  try {
+    for (const replica of readReplicas) await replica.beginLag();
+    driver.note('fault', 'the read replica begins to lag, and lacks all further writes');
+    for (const write of writes) {
+      const call = await endingLagIfSlow(write());
+      if (call !== undefined) calls.push(call);
+    }
+    for (const [hook, order] of calls) {
+      const meetsLag = lags;
+      driver.accounts?.markSuspectCall(hook, order);
+      const called = await endingLagIfSlow(driver.call(hook, order));
+      if (meetsLag) driver.history.add({ type: 'call met', called, met: 'lagging reads' });
+      completed.push(called);
+    }
+    return completed;
+  } finally {
+    await endLag();
   }
-  return tries[0] as CompletedCall;
 }
 
 /**
  * Returns the calls that have met the lag. Their orders are still to be ended. A *transition* is a call with the `path` of events that brings an order into its
- * state. From `show` to `end`, the replica serves its snapshot.
+ * state.
  */
 export async function tryLaggingReads(
   trial: HooksTrial,
   transitions: readonly Transition[],
 ): Promise<readonly CompletedCall[]> {
   const { driver } = trial;
-  if (!usesReadReplica(trial)) return [];
+  if (driver.fixture.readReplicas.length === 0) return [];
   driver.beginTrace();
   const writes = await writesToMiss(trial, transitions);
   await driver.prepare();
-  const snapshots = await takeSnapshots(trial);
-  const endLag = () => Promise.all(snapshots.map((snapshot) => snapshot.end()));
-  const calls: CallToMake[] = [];
-  async function sendDuringLag(): Promise<readonly CompletedCall[]> {
-    driver.fixture.beforeFault();
-    for (const snapshot of snapshots) snapshot.show();
-    driver.noteLostConnection();
-    driver.note('fault', 'the read replica lags, and lacks the last write');
-    const completed: CompletedCall[] = [];
-    for (const call of calls) completed.push(await callWithRetries(trial, call));
-    await endLag();
-    return completed;
-  }
-  try {
-    for (const write of writes) {
-      const call = await write();
-      if (call !== undefined) calls.push(call);
-    }
-    trial.attempts += calls.length;
-    return await trial.calls.together(calls, sendDuringLag);
-  } finally {
-    await endLag();
-  }
+  const completed = await callsDuringLag(trial, writes);
+  trial.attempts += completed.length;
+  const calls = completed.map(({ hook, order }): CallToMake => [hook, order]);
+  return trial.calls.together(calls, async () => completed);
 }

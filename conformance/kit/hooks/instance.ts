@@ -15,7 +15,7 @@ export interface HooksSetting {
   readonly providerUrl: string;
   /** Only under a test with the option `database`: its URL through the harness's relay. It is the same in all cases. */
   readonly databaseUrl?: string;
-  /** Only if the test has started that database, and it is PostgreSQL or MySQL: the URL of a read replica, which sometimes lags. */
+  /** The URL for reads. If the test has started PostgreSQL or MySQL, it leads to a read replica, which sometimes lags. Otherwise it is `databaseUrl`. */
   readonly databaseReadUrl?: string;
   /** Only if the option `database` has several stores: the same for each of them, by its name. `databaseUrl` is the first. */
   readonly databaseUrls?: Readonly<Record<string, string>>;

@@ -114,10 +114,11 @@ export async function callWithTimeout(
   hook: HookName,
   call: HookCall,
   timeoutMs: number,
+  isTimeoutSuspended?: () => boolean,
 ): Promise<HookResponse> {
   const timeout = new AbortController();
   const { signal } = timeout;
-  const cancel = setStallTolerantTimeout(timeoutMs, () => timeout.abort());
+  const cancel = setStallTolerantTimeout(timeoutMs, () => timeout.abort(), true, isTimeoutSuspended);
   try {
     const response = await send(hook, call, signal);
     refuseLongReference(response.reference);

@@ -15,10 +15,27 @@ export interface Destination {
   readonly account: DatabaseAccount;
   /** Maps the name of the database that a client asks for to the one that it gets. */
   readonly chooseDatabase: ProxiedConnection['chooseDatabase'];
+  /** Present if the relay leads to a replica of that server, which has the same login. */
+  readonly replica?: ReplicaOfRelay;
 }
 
+export interface ReplicaOfRelay {
+  /** Starts the replica, unless it runs already. */
+  account(): Promise<DatabaseAccount>;
+  catchUp(): Promise<void>;
+}
+
+type ConnectionWatch = Pick<ProxiedConnection, 'onStatement' | 'loggedInAs'>;
+
 /** `onStatement` gets each statement. This one sends it on, and lets the reply through. */
-const UNWATCHED: Pick<ProxiedConnection, 'onStatement'> = { onStatement: (statement) => statement.send(true) };
+const UNWATCHED: ConnectionWatch = { onStatement: (statement) => statement.send(true) };
+
+/** Lets the replica catch up before it gets a statement. The watch asks the primary about the ids of connections, so it gets an id that none has. */
+const atReplica = ({ onStatement, loggedInAs }: ConnectionWatch, replica: ReplicaOfRelay): ConnectionWatch => ({
+  loggedInAs: () => loggedInAs?.(0),
+  onStatement: (statement) =>
+    onStatement({ ...statement, send: (...options) => replica.catchUp().then(() => statement.send(...options)) }),
+});
 
 export class DatabaseRelay {
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
@@ -36,7 +53,7 @@ export class DatabaseRelay {
    */
   static async open(destination: Destination, watch?: StatementWatch): Promise<DatabaseRelay> {
     const relay = new DatabaseRelay(destination, watch);
-    relay.listener.on('connection', (near) => relay.pass(near)).listen(0, '127.0.0.1');
+    relay.listener.on('connection', (near) => void relay.pass(near).catch(() => near.destroy())).listen(0, '127.0.0.1');
     await once(relay.listener, 'listening');
     return relay;
   }
@@ -51,10 +68,6 @@ export class DatabaseRelay {
 
   close(): void {
     this.listener.close();
-    this.cutConnections();
-  }
-
-  cutConnections(): void {
     for (const socket of this.sockets) socket.destroy();
   }
 
@@ -62,32 +75,34 @@ export class DatabaseRelay {
    * Connects one client to the server. `near` leads to the client, and `far` is the connection to the server, with TLS if the account needs
    * that.
    */
-  private pass(near: Socket): void {
-    const { engine, account, chooseDatabase } = this.destination;
-    const toServer = connect(account.address);
+  private async pass(near: Socket): Promise<void> {
+    const { engine, chooseDatabase, replica } = this.destination;
+    this.keep(near);
+    const account = (await replica?.account()) ?? this.destination.account;
+    if (near.destroyed) return;
+    const toServer = this.keep(connect(account.address));
     const hangUp = (): void => {
       near.destroy();
       toServer.destroy();
     };
-    for (const socket of [near, toServer]) {
-      this.sockets.add(socket);
-      socket.setNoDelay().unref();
-      socket.on('error', hangUp).on('close', () => this.sockets.delete(socket));
-    }
+    for (const socket of [near, toServer]) socket.on('error', hangUp);
     this.watch?.noteConnecting(toServer);
-    once(toServer, 'connect')
+    await once(toServer, 'connect')
       .then(() => withTlsIfNeeded(engine, account, near, toServer))
       .then((far) => {
-        const mayPassUnread = this.watch === undefined && account.tls === undefined;
+        const mayPassUnread = this.watch === undefined && replica === undefined && account.tls === undefined;
         if (mayPassUnread && engine.relayUnparsed !== undefined)
           return engine.relayUnparsed({ near, far, chooseDatabase });
-        return engine.pass({
-          near,
-          far,
-          chooseDatabase,
-          ...(this.watch?.watchConnection(near, far, hangUp) ?? UNWATCHED),
-        });
+        const watched = this.watch?.watchConnection(near, far, hangUp) ?? UNWATCHED;
+        return engine.pass({ near, far, chooseDatabase, ...(replica ? atReplica(watched, replica) : watched) });
       })
       .catch(hangUp);
+  }
+
+  /** Notes a socket for `close`. */
+  private keep(socket: Socket): Socket {
+    this.sockets.add(socket);
+    socket.on('error', () => {}).on('close', () => this.sockets.delete(socket));
+    return socket.setNoDelay().unref();
   }
 }

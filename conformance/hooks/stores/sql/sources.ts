@@ -24,13 +24,16 @@ import { ServerSite } from '../server-site.ts';
 import { StartedStores } from '../started-stores.ts';
 import { cachedOrCreate, type StoreRequest, type StoreSource } from '../store.ts';
 import { type RelayedDatabase, SqlStore } from './database.ts';
-import { SqlReadReplica } from './read-replica.ts';
+import { SqlReadReplica, type UseOfServer } from './read-replica.ts';
 import { DatabaseRelay, type Destination } from './relay.ts';
 import { StatementWatch } from './statement-watch.ts';
 import { queryForDriver, withPostgresDefaults } from './vendor-url.ts';
 
-const serverIn = (site: ServerSite, written: WrittenDatabase): DatabaseServer =>
-  new DatabaseServer(written, site.folder, site.clockVariables);
+function serverIn(site: ServerSite, written: WrittenDatabase): DatabaseServer {
+  const server = new DatabaseServer(written, site.folder, site.clockVariables);
+  server.mayGetReplica = true;
+  return server;
+}
 
 type ClosableDatabase = Omit<RelayedDatabase, 'connect'> & { close(): Promise<void> };
 
@@ -57,18 +60,23 @@ async function openRelays(
 }
 
 /** Opens the relays to this database of a started server, with a read replica for the hooks and for their service. */
-async function behindRelays(server: DatabaseServer, name: string): Promise<ClosableDatabase & RelayedDatabase> {
+async function behindRelays(
+  server: DatabaseServer,
+  name: string,
+  use: UseOfServer,
+): Promise<ClosableDatabase & RelayedDatabase> {
   const { engine, written } = server;
   const account = await server.account();
   const relays = await openRelays({ engine, account, chooseDatabase: () => name }, written, (relay) =>
     relay.urlOf(name),
   );
-  const readReplica = new SqlReadReplica(server, name);
+  const readReplica = new SqlReadReplica(server, use);
   return {
     ...relays,
     readReplica,
-    readUrl: await readReplica.openUrl(relays.statements),
-    ofService: { ...relays.ofService, readUrl: await readReplica.openUrl(relays.ofService.statements) },
+    readUrl: await readReplica.openUrl(name, relays.statements),
+    directReadUrl: await readReplica.openUrl(name),
+    ofService: { ...relays.ofService, readUrl: await readReplica.openUrl(name, relays.ofService.statements) },
     connect: () => engine.connect(account, name),
     close: () => relays.close().then(() => readReplica.close()),
   };
@@ -93,10 +101,10 @@ export function copyForEachCase(written: WrittenDatabase): StoreSource {
       const server = ownSite === undefined ? commonServer() : serverIn(ownSite, written);
       running.add(server);
       const name = await server.copyOfFirst(async (template) => {
-        const { directUrl, close } = await behindRelays(server, template);
+        const { directUrl, close } = await behindRelays(server, template, 'at once');
         await setUp(directUrl).finally(close);
       });
-      const copy = await behindRelays(server, name);
+      const copy = await behindRelays(server, name, 'at once');
       const close = async (): Promise<void> => {
         await copy.close();
         const isServerOfThisCase = ownSite !== undefined && running.delete(server);
@@ -196,7 +204,7 @@ async function startServerOfTests(kind: DatabaseKind, original?: ServerOfTests):
 }
 
 async function relayedOn({ site, server }: ServerOfTests, name: string): Promise<NamedDatabase> {
-  const { close: closeRelays, ...database } = await behindRelays(server, name);
+  const { close: closeRelays, ...database } = await behindRelays(server, name, 'in turns');
   /**
    * All databases of the server have one clock, so all their cases need one lock. The harness's connection takes it outside those
    * databases.

@@ -1,9 +1,11 @@
 /**
  * A wallet on PostgreSQL or MariaDB with a second pool for its read replica. It runs as an HTTP service, or is imported as hooks. The right
- * design reads only balances and known payments there. DESIGN may name a bug: `lookup at the replica` or `funds at the replica`.
+ * design reads only balances and known payments there. DESIGN may name a bug: `lookup at the replica`, `funds at the replica` or `lock at the
+ * replica`. It may also name another right lookup, which compares the positions of the two servers: `lookup by position` or `lookup that waits`.
  */
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
 
@@ -41,6 +43,12 @@ const STEPS = {
   release: { held: ['voided', 1, -1, 0], new: ['voided', 0, 0, 0] },
 };
 
+/** The query for the position of the primary, and the query whether the replica has replayed its log up to there. */
+const POSITIONS = {
+  mysql: ['SELECT @@gtid_binlog_pos AS position', 'SELECT 1 FROM DUAL WHERE master_gtid_wait(?, 0) = 0'],
+  postgresql: ['SELECT pg_current_wal_lsn() AS position', 'SELECT 1 WHERE pg_last_wal_replay_lsn() >= ?'],
+};
+
 export function createHooks({ databaseUrl, databaseReadUrl }) {
   const [primary, replica] = [poolAt(databaseUrl), poolAt(databaseReadUrl)];
   const stateAt = async ({ row }, key) => (await row('SELECT state FROM holds WHERE id = ?', key))?.state ?? 'new';
@@ -64,6 +72,15 @@ export function createHooks({ databaseUrl, databaseReadUrl }) {
     );
     return next;
   }
+  async function freshServer() {
+    const [ofPrimary, ofReplica] = POSITIONS[databaseUrl.split(':')[0]];
+    const { position } = await primary.row(ofPrimary);
+    while (!(await replica.row(ofReplica, position))) {
+      if (is('lookup by position')) return primary;
+      await sleep(100);
+    }
+    return replica;
+  }
   const change = (hook, order) =>
     primary.with(async (row) => {
       await row('BEGIN');
@@ -78,6 +95,9 @@ export function createHooks({ databaseUrl, databaseReadUrl }) {
     post: async (order) => ((await change('post', order)) === 'paid' ? 'done' : 'refused'),
     release: (order) => change('release', order).then(() => 'done'),
     async lookup({ key }) {
+      if (is('lookup by position') || is('lookup that waits'))
+        return (await stateAt(await freshServer(), key)) === 'paid' ? 'done' : 'absent';
+      if (is('lock at the replica')) await replica.row('SELECT state FROM holds WHERE id = ? FOR UPDATE', key);
       if ((await stateAt(replica, key)) === 'paid') return 'done';
       return !is('lookup at the replica') && (await stateAt(primary, key)) === 'paid' ? 'done' : 'absent';
     },
@@ -96,8 +116,8 @@ if (import.meta.main && process.argv[2] === 'setup') {
   createServer(async (request, response) => {
     try {
       response.end(JSON.stringify((await routes[request.url.slice(1)](await json(request))) ?? null));
-    } catch {
-      response.writeHead(500).end();
+    } catch (error) {
+      response.writeHead(500).end(error.message);
     }
   }).listen(Number(PORT), '127.0.0.1');
 }
