@@ -82,6 +82,7 @@ export const checkSchema = z.strictObject({
   why: text,
   shows: z.array(evidenceSchema).max(1_000),
   followsFrom: text.optional().describe('It would be required, and is left out because this check has failed.'),
+  attempts: z.int().optional().describe('Of a case of hooks: how many calls and jobs it has interrupted.'),
   errorOf: z
     .enum(['target', 'adapter', 'harness'])
     .optional()

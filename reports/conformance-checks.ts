@@ -57,8 +57,8 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
       shows: clauseShows(clause, result),
     }),
   );
-  const ofCases = result.cases.map((each) =>
-    checkOf(subject, {
+  const ofCases = result.cases.map((each) => ({
+    ...checkOf(subject, {
       suite: 'cases',
       name: each.id,
       verdict: each.verdict,
@@ -66,7 +66,8 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
       why: caseWhy(each),
       shows: caseShows(each, result),
     }),
-  );
+    ...(each.attempts !== undefined && { attempts: each.attempts }),
+  }));
   const ofSearch = result.random === null ? [] : [randomSearchCheck(subject, result.random, result)];
   const checks = [...ofClauses, ...ofCases, ...ofSearch];
   if (checks.some(({ required }) => required)) return checks;

@@ -168,14 +168,31 @@ describe('an interrupted run', () => {
     },
   );
 
-  test('ends at once on a second signal, and leaves nothing either', async () => {
+  test('ends at once on a second Ctrl-C, and leaves nothing either', async () => {
     const { child, ended } = start(target, '--events', 'second.ndjson');
     while (keptIn('second.ndjson') < 1) await new Promise((resolve) => setTimeout(resolve, 50));
-    child.kill('SIGINT');
-    child.kill('SIGTERM');
-    expect((await ended).code).toBe(130);
-    expect(leftBehind()).toEqual([]);
+    /** Two signals that arrive together count as one. */
+    const pressing = setInterval(() => child.kill('SIGINT'), 1);
+    const { code, stdout } = await ended.finally(() => clearInterval(pressing));
+    expect([code, stdout.includes('inconclusive'), leftBehind()]).toEqual([130, false, []]);
   });
+
+  test('keeps its report if SIGTERM comes again, as from `timeout`', async () => {
+    const { child, ended } = start(target, '--events', 'repeated.ndjson');
+    while (keptIn('repeated.ndjson') < 1) await new Promise((resolve) => setTimeout(resolve, 50));
+    const repeating = setInterval(() => child.kill('SIGTERM'), 1);
+    const { stdout } = await ended.finally(() => clearInterval(repeating));
+    expect([stdout, leftBehind()]).toEqual([expect.stringMatching(/^inconclusive/m), []]);
+  });
+});
+
+fullTest('the finished record of hooks has the attempts of a case', async () => {
+  const hooks = fileURLToPath(new URL('../../starters/hooks/hooks.ts', import.meta.url));
+  const words = ['--case', 'hooks-lookup-meets-faults', '--json', '--events', 'attempts.ndjson'];
+  const [{ attempts } = {}] = casesOf(await start(`hooks:${process.execPath} ${hooks}`, ...words).ended);
+  expect(attempts).toBeGreaterThan(0);
+  const record = readFileSync(join(cwd, 'attempts.ndjson'), 'utf8');
+  expect(record).toMatch(new RegExp(`"hooks-lookup-meets-faults".*"attempts":${attempts}\\b[^]*"event":"finished"`));
 });
 
 describe('a sink that fails', () => {

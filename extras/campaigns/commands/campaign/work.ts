@@ -85,7 +85,7 @@ class Worker {
 
   async work(threads: number, stay: boolean): Promise<number> {
     const onSignal = (signal: NodeJS.Signals) => {
-      if (this.signal !== undefined) process.exit(EXIT.interrupted);
+      if (this.signal === 'SIGINT' && signal === 'SIGINT') process.exit(EXIT.interrupted);
       this.signal = signal;
       this.wake();
     };
