@@ -105,7 +105,7 @@ export interface HooksOptions {
    * a service that the test starts, send there meets races and faults.
    */
   readonly database?: string | StartedDatabase | NamedStores | undefined;
-  /** For hooks: weeks pass without a fence, also on a store or service that runs already. Their jobs may then delete all old data. */
+  /** For hooks: weeks pass without a fence, also on a store or service that runs already. That removes the protection of your data: your jobs may really delete it. */
   readonly longSkips?: boolean | undefined;
   /** For hooks: it throws, or returns false, if their books do not add up. */
   readonly always?: ((setting: BooksSetting) => unknown) | undefined;

@@ -119,6 +119,8 @@ export interface RoleDefinition<
    * slot, which the code calls a *lane*. The list is empty if the target cannot be copied. It is asked after the first case.
    */
   lanesOf?(options: TrialOptions<Tested>, learnt: Learnt, most: number): Promise<readonly Tested[]>;
+  /** True if the case leaves the target in a state that other cases should not meet, so that it follows even the search. Without `target`, true if it may. */
+  runsLast?(testCase: NoInfer<Case>, target?: NoInfer<Tested>): boolean;
   /** Takes the steps of `finality doctor`, beginning with the start of the trial. */
   doctor(trial: RoleTrial, note: RecordCheckupStep): Promise<void>;
   /** Generates the schedules that are searched after the named cases. A role without it has no search. */

@@ -80,7 +80,7 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   if (problem !== undefined) throw new RangeError(problem);
   const unknown = unknownCaseIn(role, options.cases);
   if (unknown !== undefined) throw new RangeError(`the role ${role.name} has no case ${unknown}`);
-  const tests = [...testsOfCases(role, asked), ...testOfSearch(role, asked)];
+  const tests = inOrderOfRun(role, testsOfCases(role, asked), testOfSearch(role, asked));
   if (tests.length === 0) throw new RangeError('no case has one of these ids');
   /** Options that several suites share may have some for a search that this one does not have. */
   const { seed: _seed, depth: _depth, timeBudget: _budget, maxFailures: _most, ...withoutSearch } = asked;
@@ -154,6 +154,13 @@ function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] 
   });
   const groups = new Set([undefined, ...tests.map(({ group }) => group)]);
   return [...groups].flatMap((group) => tests.filter((test) => test.group === group));
+}
+
+/** The first test stays first, since the others depend on what it finds out. A test in a group stays in that group. */
+function inOrderOfRun(role: Role, ofCases: readonly Test[], ofSearch: readonly Test[]): readonly Test[] {
+  const lastIds = role.cases.filter((each) => role.runsLast?.(each)).map(({ id }) => id);
+  const last = ofCases.slice(1).filter(({ id, group }) => group === undefined && lastIds.includes(id));
+  return [...ofCases.filter((test) => !last.includes(test)), ...ofSearch, ...last];
 }
 
 /** Returns the test of the generated or saved schedules, if the run has any. Other code knows that test by its empty list of cases. */

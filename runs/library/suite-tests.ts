@@ -259,7 +259,7 @@ export class SuiteTests {
     const runNow = ({ search, ...asked }: SuiteOptions): Promise<ConformanceResult> =>
       suite.run({ ...asked, ...test.limits, only: test.cases, ...(isSearch && search && { search }) });
     const piece = (await this.resultAhead(test, suite)) ?? (await run.judge(runNow, test.seconds));
-    /** The case about all power cuts of the run belongs to the search, which comes last. */
+    /** The case about all power cuts of the run belongs to the search, which follows every case that has such cuts. */
     const cases = piece.cases.filter(({ id }) => isSearch || test.cases.includes(id));
     const own = this.verdictOn(run.resultForReport({ ...piece, cases }), test);
     const isBlocked = hadFailedFatally && own.checks?.every(({ verdict }) => verdict !== 'violated') === true;

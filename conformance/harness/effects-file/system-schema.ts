@@ -186,7 +186,7 @@ export const effectsFileSchema = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'Lifts the fence, so your jobs may delete old data outside the test. For hooks, weeks then also pass on a store or service that runs already.',
+      'Removes the protection of your data outside the test, so your jobs may really delete it. For hooks, weeks then also pass on a store or service that runs already.',
     ),
 });
 

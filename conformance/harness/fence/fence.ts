@@ -1,27 +1,30 @@
 /**
- * The harness's side of the fence, which keeps a program from changing files or reaching servers outside the test while its clock is far ahead. The *lead* is
+ * The harness's side of the fence, which keeps a program from changing files or reaching servers and processes outside the test once its clock is far ahead. The *lead* is
  * how far the clock is ahead of real time. A clock asks `allowsLead` before it moves, and gives `variables` to each process that is on it. The rules are
  * enforced elsewhere, by the supervisor (a C program) or by `javascript/`. This class tells them through the journal file what the test owns.
  */
 import { lookup } from 'node:dns/promises';
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { fstatSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
 import { type Address, remoteHostOf } from '../../io/address.ts';
+import { removeFolder } from '../../io/launch/janitor.ts';
 import { type CommandFence, OPEN_FENCES } from '../../io/launch/supervision.ts';
 import { readProcFile, undefinedIfThrows } from '../../io/launch/tree.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
 import type { Followers } from '../clock/followers.ts';
 import { MINUTE } from '../effects-file/lengths.ts';
 import { scriptOfPackage } from '../process/targets/own-program.ts';
+import { type Interference, interferenceIn } from './interference.ts';
 import { describeUnfencedAddon } from './javascript/addons.ts';
-import { behindFence, FenceGuard } from './javascript/guard.ts';
+import { behindFence, FenceGuard, openDescriptors, outsideFence } from './javascript/guard.ts';
 import { fenceThisProcess } from './javascript/index.ts';
-import { FenceJournal } from './journal.ts';
+import type { FenceJournal } from './journal.ts';
+import { hasSeenFuture, rememberFuture, shareWithLastingFence, warnOfLastingFence } from './lasting.ts';
+import { newJournal } from './new-journal.ts';
 import { commandOfUnfencedChild, commandWithoutNode, hasRunNode, noteStart, withPreload } from './node-starts.ts';
-import { belongsToTest, realPathOf } from './own-files.ts';
-import { SYSTEM_SERVERS, serverEntry } from './own-servers.ts';
+import { belongsToTest, isFileAt, realPathOf } from './own-files.ts';
+import { serverEntry } from './own-servers.ts';
 
 /** Up to this lead, a clock only shortens a timeout or a retry, and needs no fence. */
 export const MAX_UNFENCED_LEAD_MS: number = 10 * MINUTE;
@@ -38,7 +41,19 @@ export interface FenceSetting {
   readonly followers?: Followers | undefined;
   /** The user has set `longSkips`, so the fence is never raised. */
   readonly isLifted?: boolean | undefined;
+  /** The source text of the hooks, if they are a function. It stands for their module, which remembers the future from case to case. */
+  readonly source?: string | undefined;
+  /**
+   * For a fence without a clock that may lead, this says what may remember an earlier lead: only the `function`, for which the fence rests until the function
+   * has seen such a lead, or also the `programs`.
+   */
+  readonly withoutClock?: 'function' | 'programs';
+  /** The lead only saves time, and the fence would stay for the cases that follow. So it is not raised for a program that has used a server outside the test. */
+  readonly sparesUsedServers?: boolean;
 }
+
+/** The open fences around functions, with the source text of each function. */
+const fencesOfFunctions = new Map<Fence, string>();
 
 let preload: string | undefined;
 
@@ -54,6 +69,7 @@ function pathOfSupervisor(): string | undefined {
 
 /** `Process` finds this object in `OPEN_FENCES` by its folder, and uses the members of `CommandFence` when it starts a command. */
 export class Fence implements CommandFence {
+  isRaised = false;
   readonly journal: FenceJournal;
   readonly supervisor: CommandFence['supervisor'];
   private readonly setting: FenceSetting;
@@ -62,26 +78,26 @@ export class Fence implements CommandFence {
   /** Fences the user's functions in this process, once one has run. */
   private guard: FenceGuard | undefined;
   private whyNoGuard: string | undefined;
-  private isRaised = false;
+  private isGuardOpened = false;
+  private isClosed = false;
+  /** The folders that the test has owned from the start. */
+  private readonly givenFolders: readonly string[];
   /** The first way past the fence that `inspect` has found. Once it is set, the clock must not move any further. */
   private found: string | undefined;
 
   constructor(setting: FenceSetting) {
-    const { isLifted } = setting;
+    const { isLifted, source } = setting;
     this.setting = setting;
     const { clockPath } = this;
-    const folder = realPathOf(mkdtempSync(join(setting.folder, 'fence-')), true);
-    const journal = new FenceJournal(folder);
-    this.journal = journal;
-    journal.add('harness', String(process.pid));
-    for (const own of [setting.folder, '/proc', ...(clockPath === undefined ? [] : [dirname(clockPath)])])
-      journal.add('own', realPathOf(own, true));
-    for (const each of [tmpdir(), '/tmp', '/var/tmp', '/dev/shm']) journal.add('temporary', realPathOf(each, true));
-    for (const server of SYSTEM_SERVERS) journal.add('server', server);
-    const supervisor = clockPath === undefined || isLifted ? undefined : supervisorProgram();
+    this.journal = newJournal(setting.folder, ...(clockPath === undefined ? [] : [dirname(clockPath)]));
+    this.givenFolders = this.journal.all('own');
+    const { folder } = this.journal;
+    const supervisor = this.mayUseSupervisor && !isLifted ? supervisorProgram() : undefined;
     if (supervisor && 'path' in supervisor) this.supervisor = { path: supervisor.path, options: ['--fence', folder] };
     else this.whyNoSupervisor = supervisor?.whyNot;
     OPEN_FENCES.set(folder, this);
+    if (source !== undefined) fencesOfFunctions.set(this, source);
+    if (hasSeenFuture(source)) this.raise();
   }
 
   /** Each `Process` that has these variables runs behind the fence. */
@@ -109,18 +125,14 @@ export class Fence implements CommandFence {
       this.guard?.run(describeUnfencedAddon) ??
       this.mappedFile ??
       this.otherProgram ??
-      this.unfencedChild;
+      this.unfencedChild ??
+      (this.setting.sparesUsedServers === true ? this.usedServer : undefined);
     return this.whyNot;
   }
 
-  /** The changes that were answered as if they had been made. */
-  get ignored(): readonly string[] {
-    return this.journal.all('ignored');
-  }
-
-  /** The first thing for which the program has got an error. It may rightly stop working from then on. */
-  get refused(): string | undefined {
-    return this.journal.all('refused')[0];
+  /** What the fence has done so far. */
+  get interference(): Interference {
+    return interferenceIn(this.journal);
   }
 
   /** The files and servers outside the test that the program has written or connected to before the fence was raised. */
@@ -131,12 +143,18 @@ export class Fence implements CommandFence {
     });
   }
 
+  /** The first server among those, which the raised fence would refuse. */
+  get usedServer(): string | undefined {
+    return this.used.find((each) => each.startsWith('the server at '));
+  }
+
   /** Lets the program reach a server that the user has named. */
   async admit(address: Address): Promise<void> {
     const host = remoteHostOf(address);
     const found = host === undefined ? [] : await lookup(host, { all: true }).catch(() => []);
     for (const each of [address, ...found.map((one) => ({ ...address, host: one.address }))])
       this.journal.add('server', serverEntry(each));
+    shareWithLastingFence(this.journal);
   }
 
   /** Lets the program reach every server. Use this only if the program's network has no way out of the test. */
@@ -150,17 +168,31 @@ export class Fence implements CommandFence {
     if (this.isRaised) return this.found === undefined;
     /** The flag file is written first, so that no process can map a file between the inspection and the raising of the fence. */
     writeFileSync(this.journal.raisedFlagPath, '');
-    this.isRaised = this.inspect() === undefined;
-    if (!this.isRaised) rmSync(this.journal.raisedFlagPath);
+    if (this.inspect() === undefined) this.raise();
+    else rmSync(this.journal.raisedFlagPath);
     return this.isRaised;
+  }
+
+  /** Raises the fence whatever could pass it. Call this before a program starts that may remember an earlier lead. */
+  raise(): void {
+    if (this.isRaised || this.setting.isLifted) return;
+    this.isRaised = true;
+    writeFileSync(this.journal.raisedFlagPath, '');
+    this.journal.add('stays', 'raised');
+    if (this.guard !== undefined) this.openGuard(this.guard);
   }
 
   /** Runs a user's JavaScript in this process, and all that it starts, behind the fence. */
   inside<Result>(work: () => Result): Result {
-    if (this.setting.isLifted) return work();
+    const { isLifted, source, withoutClock } = this.setting;
+    if (isLifted) return outsideFence(work);
     if (this.guard === undefined) {
-      this.whyNoGuard = fenceThisProcess({ findScript: preloadScript, isWholeProcess: false });
-      this.guard = new FenceGuard(this.journal, pathOfSupervisor);
+      this.guard = new FenceGuard(this.journal, {
+        findSupervisor: pathOfSupervisor,
+        isOfFunction: source !== undefined,
+        hasSeenFuture: () => this.isRaised || hasSeenFuture(source),
+      });
+      if (withoutClock === undefined || this.isRaised) this.openGuard(this.guard);
     }
     return behindFence(this.guard, work);
   }
@@ -176,15 +208,56 @@ export class Fence implements CommandFence {
     if (this.reliesOnNode) noteStart(this.journal, pid, command);
   }
 
-  /** The fence stays raised for any daemon that is left, until the test ends that daemon and removes its folder. */
+  /** Call this once the programs have ended. A raised fence stays so for any daemon that is left, and the lasting fence takes over the jobs in this process. */
   close(): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
     OPEN_FENCES.delete(this.journal.folder);
-    if (this.isRaised) this.journal.keepRaised();
+    fencesOfFunctions.delete(this);
     this.guard?.close();
+    if (!this.isRaised) return;
+    if (this.guard !== undefined) shareWithLastingFence(this.journal);
+    this.warnOfOpenCopies();
+    if (this.setting.source === undefined) this.discardTemporaryFiles();
+  }
+
+  /** Makes the guard stop the JavaScript in this process. If the fence is raised, all other cases of the same function get behind their fences too. */
+  private openGuard(guard: FenceGuard): void {
+    const { source } = this.setting;
+    if (!this.isGuardOpened && !this.isClosed) {
+      this.isGuardOpened = true;
+      this.whyNoGuard = fenceThisProcess({ findScript: preloadScript, isWholeProcess: false });
+      guard.open();
+    }
+    if (!this.isRaised) return;
+    rememberFuture(guard, source);
+    shareWithLastingFence(this.journal);
+    for (const [other, otherSource] of fencesOfFunctions) if (otherSource === source) other.raise();
+  }
+
+  /** A logger that has opened its file behind the fence goes on writing to the private copy, also for the user's other tests. */
+  private warnOfOpenCopies(): void {
+    const copies = [...(this.guard?.privateCopies ?? [])];
+    const openFiles =
+      copies.length === 0 ? [] : openDescriptors().flatMap((each) => undefinedIfThrows(() => fstatSync(each)) ?? []);
+    for (const [copy, original] of copies)
+      if (openFiles.some((file) => isFileAt(file, copy)))
+        warnOfLastingFence(`${original} is still open as a private copy, so what this process writes there is lost`);
+  }
+
+  /** A later program, which is not fenced, could find work from the future in what this one has made in a temporary folder. */
+  private discardTemporaryFiles(): void {
+    const { journal, givenFolders } = this;
+    for (const path of journal.all('own'))
+      if (!givenFolders.includes(path) && journal.has('temporary', dirname(path))) removeFolder(path);
+  }
+
+  private get mayUseSupervisor(): boolean {
+    return this.clockPath !== undefined || this.setting.withoutClock === 'programs';
   }
 
   private get reliesOnNode(): boolean {
-    return this.whyNoSupervisor !== undefined || this.clockPath === undefined;
+    return this.whyNoSupervisor !== undefined || !this.mayUseSupervisor;
   }
 
   private get clockPath(): string | undefined {

@@ -1,25 +1,65 @@
-/** Words what a report says if the fence has ignored or refused something that the program did. A check that fails afterwards may be the fence's fault. */
+/**
+ * Decides what the fence means for the verdict of a run, for hooks, sinks and `test effects` alike. The fence must neither blame a right program nor hide a bug.
+ *
+ * | The fence has                                       | and then the program           | The verdict is |
+ * | --------------------------------------------------- | ------------------------------ | -------------- |
+ * | done nothing that the program could notice          | does anything                  | `stands`       |
+ * | ignored a change that it could have read back       | keeps all rules                | `stands`       |
+ * | done that                                           | stops, and breaks no rule      | `not tested`   |
+ * | refused a call                                      | keeps all rules, or stops      | `not tested`   |
+ * | done either                                         | breaks a rule in any other way | `doubtful`     |
+ */
+import { basename, dirname, isAbsolute } from 'node:path';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import type { Fence } from './fence.ts';
+import type { Interference } from './interference.ts';
 
-/** What the fence has done so far. */
-export type Interference = Pick<Fence, 'ignored' | 'refused'>;
-
-export const hasInterfered = ({ ignored, refused }: Interference): boolean =>
-  refused !== undefined || ignored.length > 0;
-
-/** Returns words such as "the changes to /srv/logs/a.log and 3 more were ignored". */
-export function ignoredText({ ignored: [first, ...further] }: Interference): string {
-  return `the changes to ${first}${further.length > 0 ? ` and ${further.length} more` : ''} were ignored`;
+/** How a run behind the fence has gone. */
+export interface RunBehindFence {
+  /** The message of the failed check, if there is one. */
+  readonly violation?: string | undefined;
+  /** The program has died, has not started, or has given no definite response. */
+  readonly hasStopped?: boolean;
 }
 
-/**
- * The warning for a violation that the fence may have caused, as it does for a program that keeps a part of its books outside the test. A real bug looks the
- * same, so the warning cannot be accepted. `saw` is the message of the failed check.
- */
-export function violationBehindFence(interference: Interference, saw: string, remedy: string): Remark {
-  const { refused } = interference;
-  const kept = refused === undefined ? ignoredText(interference) : `the program was kept from ${refused}`;
-  const text = `${saw.replace(/\.$/, '')}. Before that, ${kept}, since the clock was ahead and nothing outside the test may change then. The violation is a bug, unless the program needs that data: ${remedy}`;
-  return remark('violated-behind-fence', text);
+export type VerdictBehindFence =
+  | { readonly is: 'stands' }
+  /** `why` can follow the word "since", and ends with the remedy. */
+  | { readonly is: 'not tested'; readonly why: string }
+  /** A real bug looks the same as a failure that the fence has caused, so the warning that replaces the failure cannot be accepted. */
+  | { readonly is: 'doubtful'; readonly warning: Remark };
+
+/** Ends each remedy that offers the option. */
+export const RISK_OF_LONG_SKIPS = 'which removes the protection of your data, so that your jobs may really delete it';
+
+/** `remedy` says how the program of this suite keeps its data inside the test. */
+export function verdictBehindFence(
+  { refused, noticeable }: Interference,
+  { violation, hasStopped = false }: RunBehindFence,
+  remedy: string,
+): VerdictBehindFence {
+  if (refused === undefined && noticeable === undefined) return { is: 'stands' };
+  const kept =
+    refused === undefined ? `the changes to ${noticeable} were ignored` : `the program was kept from ${refused}`;
+  const cause = `${kept}, as nothing outside the test may change once the clock has been far ahead`;
+  const isStoppedByRefusal = hasStopped && refused !== undefined;
+  if (violation !== undefined && !isStoppedByRefusal) {
+    const text = `${violation.replace(/\.$/, '')}. Before that, ${cause}. The violation is a bug, unless the program needs that data: ${remedy}`;
+    return { is: 'doubtful', warning: remark('violated-behind-fence', text) };
+  }
+  return refused !== undefined || hasStopped ? { is: 'not tested', why: `${cause}: ${remedy}` } : { is: 'stands' };
+}
+
+/** A job may try to delete thousands of files in one folder. */
+const MOST_NAMES_OF_FOLDER = 40;
+
+/** Returns a list such as "/srv/logs/{a.log, b.log}; the process 4711". */
+export function listOfChanges(changes: readonly string[]): string {
+  const byFolder = Map.groupBy(changes.toSorted(), (each) => (isAbsolute(each) ? dirname(each) : each));
+  const groups = [...byFolder].map(([folder, paths]) => {
+    if (paths.length === 1) return paths[0];
+    const names = paths.slice(0, MOST_NAMES_OF_FOLDER).map((path) => basename(path));
+    const rest = paths.length - names.length;
+    return `${folder}/{${names.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}}`;
+  });
+  return groups.join('; ');
 }

@@ -50,12 +50,14 @@ export class SuiteInPieces {
   }
 
   /**
-   * Call this after the first piece. Runs all other cases side by side, and returns the result of the run so far. With `needsLanes`, no case
+   * Call this after the first piece. Runs the other cases side by side, except those that must be last, and returns the result of the run so far. With `needsLanes`, no case
    * runs unless the target has lanes, which are copies of it that share no data.
    */
   async runAhead(options: SuiteOptions, { needsLanes }: { readonly needsLanes: boolean }): Promise<ConformanceResult> {
     const { total } = this;
-    const cases = casesOfRun(total).filter((each) => !total.results.has(each));
+    const cases = casesOfRun(total).filter(
+      (each) => !total.results.has(each) && !total.state.role.runsLast?.(each, options.target),
+    );
     const lanes = await lanesFor(cases, total, options);
     let knownRemarks = new Set(total.state.facts.remarks.map(({ text }) => text));
     const onResult = (testCase: CaseRow, result: CaseResult): void => {

@@ -1,9 +1,10 @@
 /**
- * Runs the suite of a role against one target, in three steps:
+ * Runs the suite of a role against one target, in four steps:
  *
  * 1. The first case runs alone. It shows whether the target starts, and which of the other cases apply.
  * 2. The other named cases run, side by side if the target allows that, or one in each copy of the target.
  * 3. The role's search runs generated schedules, if a search was asked for.
+ * 4. The cases that the role wants last run, such as a long skip of time that the target would remember.
  *
  * Each finished case goes into the journal of the run, so `--resume` does not repeat it. A case that could not run is never a pass.
  * `options.part` is this machine's shard, and is undefined if the run is not split.
@@ -72,17 +73,19 @@ export async function continueSuite(
   const { powerCoverage } = progress;
   const options =
     powerCoverage === undefined ? given : { ...given, powerLoss: powerLossFor(given.target, powerCoverage) };
-  await runNamedCases(progress, options);
+  const lastCases = await runNamedCases(progress, options);
   progress.search = await runSearchIfAsked(progress, options, [...earlierResults, ...progress.results.values()]);
+  await runSideBySide(lastCases, [], progress, options, (testCase, result) => progress.results.set(testCase, result));
   return buildSuiteResult(options.target.name, progress);
 }
 
-async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Promise<void> {
+/** Returns the cases that it has left for the end of the run. */
+async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Promise<readonly CaseRow[]> {
   const { state, request, results } = progress;
 
   // Every shard runs the first case, because the other cases depend on what it finds out.
   const [first] = candidateCasesOf(state.role, request);
-  if (first === undefined) return;
+  if (first === undefined) return [];
   results.set(first, await runOrSkip(first, progress, options, null));
   progress.skipReason ??= skipReasonAfter(results.get(first), state.facts);
   state.addFacts({ fatalReason: progress.skipReason });
@@ -90,8 +93,12 @@ async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Pr
   // Neighbouring cases take about equally long, so the shards get them in turn.
   const others = casesOfRun(progress).filter((each) => each !== first);
   const ofThisShard = others.filter((_, index) => belongsToShard(index, options.part));
-  const lanes = await lanesFor(ofThisShard, progress, options);
-  await runSideBySide(ofThisShard, lanes, progress, options, (testCase, result) => results.set(testCase, result));
+  const { now = [], last = [] } = Object.groupBy(ofThisShard, (each) =>
+    state.role.runsLast?.(each, options.target) ? 'last' : 'now',
+  );
+  const lanes = await lanesFor(now, progress, options);
+  await runSideBySide(now, lanes, progress, options, (testCase, result) => results.set(testCase, result));
+  return last;
 }
 
 /** Runs cases that follow the first one, as many at once as the target and its lanes allow. Then it ends the lanes. */

@@ -1,7 +1,8 @@
-/** Starts an empty Redis for a program under test, and sends it single commands over its Unix socket. `RedisCommandWords` is a command with its arguments. */
+/** Starts an empty Redis for a program under test, and sends it single commands. `RedisCommandWords` is a command with its arguments. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import type { Address } from '../../io/address.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
 import { encodeRedisCommand, type RedisCommandWords } from './redis-wire.ts';
@@ -18,13 +19,13 @@ interface RedisSetting {
   readonly clock: object | undefined;
 }
 
-/** Sends the command, and returns whether the server at this socket responds with OK. */
+/** Sends the command, and returns whether the server at this address responds with OK. */
 export async function sendRedisCommand(
-  path: string,
+  address: Address,
   password: string | undefined,
   words: RedisCommandWords,
 ): Promise<boolean> {
-  const socket = connect(path);
+  const socket = connect(address);
   const succeeds = async (command: RedisCommandWords): Promise<boolean> => {
     socket.write(encodeRedisCommand(command));
     const [answer] = await once(socket, 'data').catch(() => []);
@@ -44,7 +45,8 @@ export async function startRedis(
   const { folder, start } = createServerWorkspace(parent, [], processes, clock);
   const path = join(folder, 'socket');
   const server = start('redis-server', ['--unixsocket', path, '--requirepass', password, '--save', '', ...settings]);
-  if (await server.ready(() => sendRedisCommand(path, password, ['SELECT', '0']), SERVER_START_TIMEOUT_MS)) return path;
+  if (await server.ready(() => sendRedisCommand({ path }, password, ['SELECT', '0']), SERVER_START_TIMEOUT_MS))
+    return path;
   throw new CouldNotRun(
     'harness',
     `Redis, which must be of version 7 or later, did not start: ${lastErrorLines(server)}`,

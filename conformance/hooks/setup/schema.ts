@@ -123,7 +123,7 @@ export const optionsSchema = z.object({
   provider: service.optional().describe('[The service](#your-service) that the hooks call, by HTTP or gRPC. The suite interrupts their requests.'),
   database: stores.transform(describeStores).optional().describe('[The stores](#your-store) of the hooks, or of a service that the suite starts, such as PostgreSQL, MySQL, Redis or MongoDB. The suite interrupts their statements or writes.'),
   replicas: replicas.describe('How many [processes of the hooks](#replicas) get concurrent calls. The default is 2 with a `database` and a `ledger`, and else 1.'),
-  longSkips: aSwitch.describe('With `true`, [weeks pass](#the-clock) without a fence, and on any store. Your jobs may then delete all old data.'),
+  longSkips: aSwitch.describe('With `true`, [weeks pass](#the-clock) on any store, and without a fence. That removes the protection of your data: your jobs may really delete it.'),
   always: aFunction<HooksOptions['always']>('give one that throws if the books are wrong').optional().describe('[A rule of your books](#an-invariant) that balances do not show. The suite checks the rule after each call.'),
 } satisfies Record<keyof HooksOptions, z.ZodType>);
 

@@ -7,28 +7,33 @@
  * sleeps until the harness has ended, and then runs the script `JANITOR` on the folder.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { removeUnlessMounted } from '../mounts.ts';
+import { realProcess } from '../real-process.ts';
 import { newProcessTag, type ProcessTag, signalIgnoringErrors, undefinedIfThrows } from './tree.ts';
 
 /**
  * The source of a script for `node -e`, whose argument is the folder of a run. The script kills the processes that carry a listed
- * tag or are in a listed group, and removes the folder unless something is mounted in it. It cannot import, so it repeats `tagOf` of `io/launch/tree.ts` and the
- * check of `io/mounts.ts`.
+ * tag or are in a listed group, removes their shared memory, and removes the folder unless something is mounted in it. It cannot import, so it
+ * repeats `tagOf` and `removeSharedMemoryOf` of `io/launch/tree.ts`, and the check of `io/mounts.ts`.
  */
 export const JANITOR = String.raw`
 const fs = require('node:fs');
 const folder = process.argv[1];
 const read = (path) => { try { return fs.readFileSync(path, 'latin1'); } catch { return ''; } };
 const tags = new Set(fs.readdirSync(folder).flatMap((site) => read(folder + '/' + site + '/tags').split('\n')));
-for (const line of tags) if (line.startsWith('group ') && !tags.has('ended ' + line)) try { process.kill(-line.split(' ')[1], 'SIGKILL'); } catch {}
 const inLimit = (pid) => /^Max resident set +(\d{16}) /m.exec(read('/proc/' + pid + '/limits'))?.[1];
 const inVariable = (pid) => /(?:^|\0)FINALITY_TAG=(\d{13})\0/.exec(read('/proc/' + pid + '/environ'))?.[1].replace(/.+/, (kib) => kib * 1024);
 const isTagged = (pid) => tags.has(inLimit(pid) ?? inVariable(pid));
+const killed = new Set();
 for (let round = 0; round < 3 && fs.existsSync('/proc'); round++)
-  for (const pid of fs.readdirSync('/proc').filter(Number).filter(isTagged)) try { process.kill(Number(pid), 'SIGKILL'); } catch {}
+  for (const pid of fs.readdirSync('/proc').filter(Number).filter(isTagged)) try { process.kill(Number(pid), 'SIGKILL'); killed.add(pid); } catch {}
+for (const line of tags) if (line.startsWith('group ') && !tags.has('ended ' + line)) try { process.kill(-line.split(' ')[1], 'SIGKILL'); } catch {}
+for (const [, id, , , creator] of read('/proc/sysvipc/shm').split('\n').map((row) => row.trim().split(/ +/)))
+  if (killed.has(creator)) require('node:child_process').spawnSync('ipcrm', ['-m', id]);
 const decoded = (path = '') => Buffer.from(path.replace(/\\([0-7]{3})/g, (_, octal) => String.fromCharCode(parseInt(octal, 8))), 'latin1').toString();
 const mountPoints = read('/proc/self/mountinfo').split('\n').map((line) => decoded(line.split(' ')[4]));
 if (mountPoints.some((path) => (path + '/').startsWith(fs.realpathSync(folder) + '/'))) process.exit();
@@ -102,6 +107,17 @@ function runAfterThisProcess(script: string, path: string): () => void {
 
 /** Cleans the folder up once this process has ended. The function that is returned dismisses the janitor. */
 export const startJanitor = (folder: string): (() => void) => runAfterThisProcess('exec "$0" -e "$1" "$2"', folder);
+
+/** Makes a temporary folder whose name begins with `prefix`. It is removed when this process ends. */
+export function folderUntilExit(prefix: string): string {
+  const folder = mkdtempSync(join(tmpdir(), prefix));
+  const dismissJanitor = startJanitor(folder);
+  realProcess.once('exit', () => {
+    removeFolder(folder);
+    dismissJanitor();
+  });
+  return folder;
+}
 
 /** Starts one janitor for all folders of this user whose paths begin with `prefix`, also for those that are made later. */
 export function startJanitorOfAll(prefix: string): void {

@@ -4,6 +4,7 @@
  * environment. If a hard limit (`ulimit -m`) forbids the tag, a variable holds it, which a daemon may clear. On other systems no
  * process is found, and only the group can be killed.
  */
+import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
@@ -37,12 +38,22 @@ export function killUntilNoneFound(find: () => readonly number[], foundFirst = f
   const killed = new Set([process.pid]);
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const found = (round === 0 ? foundFirst : find()).filter((pid) => !killed.has(pid));
-    if (found.length === 0) return;
+    if (found.length === 0) break;
     for (const pid of found) {
       killed.add(pid);
       signalIgnoringErrors(pid, 'SIGKILL');
     }
   }
+  killed.delete(process.pid);
+  if (killed.size > 0) removeSharedMemoryOf(killed);
+}
+
+/** A killed PostgreSQL leaves its segment of System V's shared memory, of which a machine has only a few thousand. A row has its id second, and its creator fifth. */
+function removeSharedMemoryOf(creators: ReadonlySet<number>): void {
+  const rows = readProcFile('sysvipc/shm')
+    .split('\n')
+    .map((row) => row.trim().split(/ +/));
+  for (const [, id = '', , , creator] of rows) if (creators.has(Number(creator))) spawnSync('ipcrm', ['-m', id]);
 }
 
 /** Sends a signal, and ignores any error. A negative `pid` names a process group. */
@@ -81,6 +92,15 @@ export function withDescendants(pid: number): readonly number[] {
   const threads = threadsOf(pid);
   const children = threads.flatMap((thread) => readProcFile(`${pid}/task/${thread}/children`).match(/\d+/g) ?? []);
   return [pid, ...children.map(Number).flatMap(withDescendants)];
+}
+
+/** After the name of the program, a process's `stat` has its state, its parent and its group. */
+const groupOf = (pid: number): number => Number(readProcFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[2]);
+
+/** The group 0 is that of this process. */
+export function membersOfGroup(group: number): readonly number[] {
+  const wanted = group || groupOf(process.pid);
+  return pidsStartedSince(1).filter((pid) => groupOf(pid) === wanted);
 }
 
 export const readProcFile = (path: string): string =>

@@ -3,14 +3,13 @@
  * empty command, since a kernel or a container may refuse its seccomp filter.
  */
 import { spawnSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync } from 'node:fs';
 import { release, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
 import { provideBuild } from '../c-build.ts';
-import { startJanitor } from '../launch/janitor.ts';
+import { folderUntilExit } from '../launch/janitor.ts';
 import { builtFile, IS_SOURCE, pathInPackage } from '../package-files.ts';
-import { realProcess } from '../real-process.ts';
 
 export type Supervisor = { readonly path: string } | { readonly whyNot: string };
 
@@ -28,12 +27,7 @@ export function supervisorProgram(): Supervisor {
 function provide(): Supervisor {
   if (process.platform !== 'linux') return { whyNot: `it needs Linux, and this system is ${process.platform}` };
   /** Any user may run it from there, which the cache does not allow. */
-  const folder = mkdtempSync(join(tmpdir(), 'finality-supervisor-'));
-  const dismissJanitor = startJanitor(folder);
-  realProcess.once('exit', () => {
-    rmSync(folder, { recursive: true, force: true });
-    dismissJanitor();
-  });
+  const folder = folderUntilExit('finality-supervisor-');
   chmodSync(folder, 0o711);
   const path = join(folder, 'supervisor');
   const whyNot = compileTo(path) ?? whyItFails(path);

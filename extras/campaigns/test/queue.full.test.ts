@@ -190,7 +190,9 @@ describe.skipIf(server === undefined)(title, () => {
     await waitsToKeepItsBlock('signalled', child);
     /** Two signals that arrive together count as one. */
     const pressing = setInterval(() => child.kill('SIGINT'), 20);
-    expect(await ended.finally(() => clearInterval(pressing)), 'while the lock is still held').toMatchObject({ code: 130 });
+    expect(await ended.finally(() => clearInterval(pressing)), 'while the lock is still held').toMatchObject({
+      code: 130,
+    });
     await postgres.query('commit', 'signalled');
   });
 

@@ -7,6 +7,7 @@
  */
 import type { Followers, ThreadTimer } from '../../../conformance/harness/clock/followers.ts';
 import type { Fence } from '../../../conformance/harness/fence/fence.ts';
+import { RISK_OF_LONG_SKIPS, verdictBehindFence } from '../../../conformance/harness/fence/verdicts.ts';
 
 export interface TimeSource {
   readonly isVirtual: boolean;
@@ -22,11 +23,13 @@ export interface TimeSource {
   step(ms: number): Promise<void> | undefined;
 }
 
+export const REMEDY_FOR_FENCE = `keep all data in {dir}, or set "longSkips": true, ${RISK_OF_LONG_SKIPS}`;
+
 /** Returns why the fence forbids the virtual clock for this program, or undefined if it does not. The text can follow the word "since". */
-export function whyFenceStopsClock({ whyNot, refused }: Fence): string | undefined {
-  const why =
-    whyNot ?? (refused && `the program needs ${refused}, which is outside the test, while the clock is ahead`);
-  return why && `${why}: keep all data in {dir}, or set "longSkips": true if your jobs may delete all old data there`;
+export function whyFenceStopsClock({ whyNot, interference }: Fence): string | undefined {
+  if (whyNot !== undefined) return `${whyNot}: ${REMEDY_FOR_FENCE}`;
+  const verdict = verdictBehindFence(interference, {}, REMEDY_FOR_FENCE);
+  return verdict.is === 'not tested' ? verdict.why : undefined;
 }
 
 export const virtualTimeSource = (followers: Followers, fence: Fence): TimeSource => ({

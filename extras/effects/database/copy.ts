@@ -7,9 +7,9 @@
  */
 
 import type { DatabaseAccount, Engine, HarnessConnection } from '../../../conformance/harness/stores/engine.ts';
+import { RowSnapshot } from '../../../conformance/harness/stores/row-snapshot.ts';
 import type { WritingRoutines } from '../../../conformance/harness/stores/statements.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
-import { RowSnapshot } from './snapshot.ts';
 
 /** MySQL lets another connection roll back a prepared transaction only once it has noticed that the transaction's own connection is closed. */
 const [ROLLBACK_TRIES, ROLLBACK_PAUSE_MS] = [100, 20];

@@ -106,7 +106,7 @@ export class Redis extends Store {
   }
 
   private commandSucceeds(words: RedisCommandWords): Promise<boolean> {
-    return sendRedisCommand(this.path, this.service.password, words);
+    return sendRedisCommand({ path: this.path }, this.service.password, words);
   }
 
   private async passRequest(request: RedisRequest, near: Socket): Promise<void> {

@@ -8,13 +8,14 @@
 import { createHash } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { type CallEvent, callsIn, changesIn } from '../../../conformance/harness/events/events.ts';
-import { hasInterfered, violationBehindFence } from '../../../conformance/harness/fence/verdicts.ts';
+import { verdictBehindFence } from '../../../conformance/harness/fence/verdicts.ts';
 import type { InjectionPoint } from '../../../conformance/harness/search/injector.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { distinctRemarks, type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { changeText } from '../advice/failure-context.ts';
 import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
 import { check, type Violation } from '../check/check.ts';
+import { REMEDY_FOR_FENCE } from '../clock/time-source.ts';
 import type { Recording } from '../drivers/driver.ts';
 import { isRedundantPointBySize } from '../drivers/port-messages.ts';
 import { responseSignaturesIn } from '../drivers/response-shapes.ts';
@@ -132,10 +133,10 @@ function behindFenceIn(
   [first]: readonly Violation[],
   scrubbed: Scrub,
 ): Pick<RunSummary, 'behindFence'> {
-  if (first === undefined || fence === undefined || !hasInterfered(fence)) return {};
-  const remedy = 'write into {dir}, or set "longSkips": true if your jobs may delete all old data there';
-  const warning = violationBehindFence(fence, `${caseIdOfViolation(first)}: ${first.text}`, remedy);
-  return { behindFence: { ...warning, text: scrubbed(warning.text) } };
+  if (first === undefined || fence === undefined) return {};
+  const violation = `${caseIdOfViolation(first)}: ${first.text}`;
+  const verdict = verdictBehindFence(fence.interference, { violation }, REMEDY_FOR_FENCE);
+  return verdict.is === 'doubtful' ? { behindFence: { ...verdict.warning, text: scrubbed(verdict.warning.text) } } : {};
 }
 
 function unseenIn(context: RunContext, scrubbed: Scrub): NotSeenLine[] {

@@ -60,6 +60,9 @@ export const SUITE_REMARKS = {
     'The logs of several parties allow an order of their steps that violates a property. The subject is the property.',
   ),
   misdelivered: warning("A party's log has a message that the network of its model cannot deliver."),
+  'changes-ignored': notTested(
+    'Hooks tried to change something outside the test after their clock had been far ahead.',
+  ),
   'balance-not-read': notTested('After many orders of one account, the balance could not be read.'),
   'reverse-not-tested': notTested('The suite could not see what `reverse` does.'),
   'passed-with-more-time': notTested(
@@ -69,6 +72,9 @@ export const SUITE_REMARKS = {
   'call-timed-out': notTested('A call or a task took longer than `--call-timeout`.'),
   'late-hold': note(
     'A reserve that arrives after its release makes a hold, unless the kit runs in front of the hooks.',
+  ),
+  'future-in-store': note(
+    'A store that is given by its URL may hold work that a job has queued while its clock was far ahead.',
   ),
   'lower-level': note('The program breaks a clause that does not count at this `--level`. The subject is the clause.'),
   'unknown-capability': note('The program declares a capability that its contract does not have.'),

@@ -14,11 +14,13 @@ import { followClock } from './process-clock.ts';
 import { noteTimeInSql, watchRealTime } from './real-time.ts';
 
 function begin(journal: FenceJournal): void {
+  journal.keepOpen();
   const movesClock = isMainThread && existsSync(clockFileIn(journal));
   const onCallOfAddon = movesClock ? noteTimeInSql : undefined;
   const whyNot = fenceThisProcess({ findScript: () => import.meta.filename, isWholeProcess: true, onCallOfAddon });
   if (whyNot !== undefined) journal.add('unfenced', whyNot);
   const guard = new FenceGuard(journal);
+  guard.open();
   if (movesClock) {
     followClock(clockFileIn(journal));
     watchRealTime(guard);

@@ -4,17 +4,7 @@
  * function. The supervisor's `fence-files.c` has the same rules for other programs, so change both together.
  */
 import { createHash } from 'node:crypto';
-import fs, {
-  accessSync,
-  constants,
-  copyFileSync,
-  fstatSync,
-  lstatSync,
-  openSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import fs, { accessSync, constants, copyFileSync, fstatSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { dirname, join } from 'node:path';
 import { machineTime } from '../../../io/clock.ts';
@@ -32,8 +22,8 @@ import {
   nativePrototypeOf,
   noteFileOfNode,
   wrap,
-  wrapAfterCase,
 } from './guard.ts';
+import { guardOfStoppedChange, noteStoppedChange } from './stopped-calls.ts';
 
 const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC } = constants;
 const CHANGING_FLAGS = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC;
@@ -58,8 +48,26 @@ function settle(call: InterceptedCall, error?: Error): unknown {
 }
 
 function ignore(call: InterceptedCall, path: string): unknown {
-  call.guard.journal.add('ignored', path);
+  call.guard.journal.noteIgnored(path, 'altered');
+  noteStoppedChange(call.guard, path);
   return settle(call);
+}
+
+function noteIfReadBack({ journal }: FenceGuard, path: string): void {
+  if (journal.has('written', path)) journal.add('read', path);
+}
+
+function noteIfInDataFolder(guard: FenceGuard, path: unknown): void {
+  const { FINALITY_DATA_DIR: folder } = process.env;
+  if (folder !== undefined && textOf(path).startsWith(`${folder}/`)) guard.noteWork();
+}
+
+/** Handles a call that only reads the file whose path or descriptor is its first argument. */
+function onRead({ guard, values: [path], proceed }: InterceptedCall): unknown {
+  noteIfInDataFolder(guard, path);
+  const mayReadBack = typeof path !== 'number' && guard.journal.all('written').length > 0;
+  if (mayReadBack) noteIfReadBack(guard, realPathOf(textOf(path), true));
+  return proceed();
 }
 
 /**
@@ -67,13 +75,18 @@ function ignore(call: InterceptedCall, path: string): unknown {
  * with one of the `suffixes`, such as `-wal`, are copied too.
  */
 export function privateCopyOf(
-  { journal }: FenceGuard,
+  guard: FenceGuard,
   path: string,
   content: 'none' | 'empty' | 'same',
   suffixes: readonly string[] = [],
 ): string {
-  journal.add('ignored', path);
+  const { journal } = guard;
+  if (content === 'same') noteIfReadBack(guard, path);
+  journal.noteIgnored(path, 'written');
+  if (content !== 'empty') journal.add('altered', path);
+  noteStoppedChange(guard, path);
   const copy = join(journal.folder, createHash('sha256').update(path).digest('hex').slice(0, 16));
+  guard.privateCopies.set(copy, path);
   for (const suffix of ['', ...suffixes]) {
     rmSync(copy + suffix, { force: true, recursive: true });
     if (content === 'same' && exists(path + suffix)) copyFileSync(path + suffix, copy + suffix);
@@ -89,6 +102,7 @@ export function privateCopyOf(
 export function blockedWritePath(guard: FenceGuard, written: unknown, followsLast = true): string | undefined {
   const { journal } = guard;
   const path = realPathOf(textOf(written), followsLast);
+  noteIfInDataFolder(guard, written);
   if (belongsToTest(journal, path) || adoptIfTemporary(journal, path)) return undefined;
   if (journal.isRaised) return path;
   if (followsLast) guard.noteUse(path);
@@ -99,7 +113,7 @@ export function blockedWritePath(guard: FenceGuard, written: unknown, followsLas
 function onOpen(call: InterceptedCall, flagsAt: number): unknown {
   const { guard, values, proceed } = call;
   const [written, flags] = [values[0], Number(values[flagsAt])];
-  if ((flags & CHANGING_FLAGS) === 0) return proceed();
+  if ((flags & CHANGING_FLAGS) === 0) return onRead(call);
   const file = undefinedIfThrows(() => statSync(textOf(written)));
   const mustBeNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
   const holdsData = file !== undefined && (file.isFile() || file.isFIFO() || file.isBlockDevice());
@@ -124,7 +138,7 @@ let nullDescriptor: number | undefined;
 function onWrite(call: InterceptedCall): unknown {
   const path = stoppedDescriptor(call);
   if (path === undefined) return call.proceed();
-  call.guard.journal.add('ignored', path);
+  call.guard.journal.noteIgnored(path, 'written');
   nullDescriptor ??= openSync(devNull, 'w');
   return call.proceed(call.values.with(0, nullDescriptor));
 }
@@ -168,17 +182,6 @@ function onRemoval(call: InterceptedCall): unknown {
   return settle(call, fenceError('EROFS', path));
 }
 
-/**
- * Handles a removal after the test case has ended. A job may have listed what seemed old, and remove it much later. So it never gets to remove a file that is
- * older than its case.
- */
-function onLateRemoval(call: InterceptedCall): unknown {
-  const { journal, beganAt } = call.guard;
-  const path = realPathOf(textOf(call.values[0]), false);
-  const isOld = (undefinedIfThrows(() => lstatSync(path).birthtimeMs) ?? Infinity) <= beganAt;
-  return journal.isRaised && isOld && !belongsToTest(journal, path) ? settle(call) : call.proceed();
-}
-
 function onNewName(call: InterceptedCall, pathAt: number): unknown {
   const path = blockedWritePath(call.guard, call.values[pathAt], false);
   return path === undefined || exists(path) ? call.proceed() : ignore(call, path);
@@ -195,6 +198,7 @@ function onMove(call: InterceptedCall): unknown {
   const isFromInside = belongsToTest(journal, from);
   const isToInside = belongsToTest(journal, to) || (isFromInside && adoptIfTemporary(journal, to));
   if ((isFromInside && isToInside) || !journal.isRaised || !seemsToExist(guard, from)) return proceed();
+  if (!isFromInside) noteStoppedChange(guard, from);
   if (!isToInside) return ignore(call, to);
   journal.add('refused', from);
   return settle(call, fenceError('EXDEV', from));
@@ -265,8 +269,6 @@ function onWriteFile({ values, proceed, within }: InterceptedCall): unknown {
 const each = (names: readonly string[], answer: (call: InterceptedCall) => unknown) =>
   Object.fromEntries(names.map((name) => [name, answer]));
 
-const REMOVALS = ['unlink', 'rmdir', 'rmSync'];
-
 /** Every function of Node's native module that can change a file. */
 const CHANGES_OF_FILES: Readonly<Record<string, (call: InterceptedCall) => unknown>> = {
   ...each(['open', 'openFileHandle'], (call) => onOpen(call, 1)),
@@ -276,7 +278,7 @@ const CHANGES_OF_FILES: Readonly<Record<string, (call: InterceptedCall) => unkno
   ...each(['ftruncate', 'fchmod', 'fchown', 'futimes'], onChangeOfDescriptor),
   ...each(['chmod', 'chown', 'utimes'], (call) => onChange(call, true)),
   ...each(['lchown', 'lutimes'], (call) => onChange(call, false)),
-  ...each(REMOVALS, onRemoval),
+  ...each(['unlink', 'rmdir', 'rmSync'], onRemoval),
   mkdir: (call) => onNewName(call, 0),
   symlink: (call) => onNewName(call, 1),
   ...each(['rename', 'link'], onMove),
@@ -287,6 +289,9 @@ const CHANGES_OF_FILES: Readonly<Record<string, (call: InterceptedCall) => unkno
 /** The other functions of that module. */
 const CHANGES_NOTHING =
   /^(read|Read|[lf]?stat|Stat|internalModuleStat|f(data)?sync|access|close|existsSync|realpath|getFormat|legacyMain|FSReq|FileHandle)/;
+
+const guardOfChange = ([path]: readonly unknown[]): FenceGuard | undefined =>
+  typeof path === 'number' ? undefined : guardOfStoppedChange(() => realPathOf(textOf(path), false));
 
 export function fenceFiles(): void {
   const native = nativeModule('fs');
@@ -305,6 +310,7 @@ export function fenceFiles(): void {
     wrap(nativePrototypeOf('fs', 'WriteFileJob'), 'run', onRunOfWriteJob);
     wrap(fs, 'writeFile', onWriteFile);
   }
-  for (const [name, answer] of Object.entries(CHANGES_OF_FILES)) if (name in native) wrap(native, name, answer);
-  for (const name of REMOVALS) wrapAfterCase(native, name, onLateRemoval);
+  for (const [name, answer] of Object.entries(CHANGES_OF_FILES))
+    if (name in native) wrap(native, name, answer, guardOfChange);
+  for (const name of ['readFileUtf8', 'ReadFileJob']) if (name in native) wrap(native, name, onRead);
 }

@@ -8,18 +8,29 @@ import { fstatSync, readdirSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { realProcess } from '../../../io/real-process.ts';
-import { setImmediate, setTimeout } from '../../../io/timers.ts';
 import type { FenceJournal } from '../journal.ts';
 
 export type Method = (...values: unknown[]) => unknown;
 
-/** How long a guard goes on fencing after it is closed. */
-const LAST_JOBS_MS = 1_000;
+/** Returns the guard that some code is behind at this moment. */
+type FindGuard = () => FenceGuard | undefined;
 
-/** Null marks the fence's own work, which is behind no fence. */
-const current = new AsyncLocalStorage<FenceGuard | null>();
+/** Null marks code that is behind no fence, such as the fence's own work. */
+const current = new AsyncLocalStorage<FindGuard | null>();
 let guardOfProcess: FenceGuard | undefined;
 const openGuards = new Set<FenceGuard>();
+
+/** The guard that stays until this process ends. `../lasting.ts` makes it. */
+export const lasting: { guard?: FenceGuard } = {};
+
+interface GuardSetting {
+  /** Returns the path of the supervisor for a child process, if that can run. */
+  readonly findSupervisor?: () => string | undefined;
+  /** The guarded code is that of hooks which are a function. */
+  readonly isOfFunction?: boolean;
+  /** Whether the code stays behind the lasting guard while this one is not open. */
+  readonly hasSeenFuture?: () => boolean;
+}
 
 type NativeModule = Readonly<Record<string, unknown>>;
 const nativeModules = new Map<string, NativeModule>();
@@ -40,18 +51,32 @@ export class FenceGuard {
   readonly harmlessSockets = new Set<number>();
   /** The ids of the worker threads that fence themselves. */
   readonly threads = new Set<number>();
+  /** The paths of the private copies that the code has got, each with the path of its original. */
+  readonly privateCopies = new Map<string, string>();
   /** The native sockets and pipes that were connected behind this guard, to a server or to a child process. */
   readonly connections = new WeakSet<object>();
-  /** The names of the servers from which the program was kept. */
-  readonly refusedServers = new Set<string>();
 
-  /** Returns the path of the supervisor for a child process, if that can run. */
   readonly findSupervisor: () => string | undefined;
+  readonly isOfFunction: boolean;
+  /** Returns the guard of the code that has begun behind this one. */
+  readonly find: FindGuard;
 
-  constructor(journal: FenceJournal, findSupervisor: FenceGuard['findSupervisor'] = () => undefined) {
+  /** The guard stops nothing until it is opened. */
+  constructor(
+    journal: FenceJournal,
+    { findSupervisor = () => undefined, isOfFunction = false, hasSeenFuture }: GuardSetting = {},
+  ) {
     this.journal = journal;
     this.beganAt = undefinedIfThrows(() => statSync(journal.folder).birthtimeMs) ?? 0;
     this.findSupervisor = findSupervisor;
+    this.isOfFunction = isOfFunction;
+    this.find = () => {
+      if (openGuards.has(this)) return this;
+      return hasSeenFuture?.() === true ? lasting.guard : undefined;
+    };
+  }
+
+  open(): void {
     openGuards.add(this);
   }
 
@@ -64,6 +89,14 @@ export class FenceGuard {
     this.journal.add('used', `${basename(realProcess.title)}\t${what}`);
   }
 
+  /** Call this when the program uses the data folder or a server of the test. A function has no launcher, so only a whole process says so. */
+  noteWork(): void {
+    if (this !== guardOfProcess) return;
+    const parent = String(realProcess.ppid);
+    this.journal.add('works', String(realProcess.pid));
+    if (!this.journal.has('harness', parent)) this.journal.add('above', parent);
+  }
+
   /**
    * Call this when the program is about to use something that nothing can fence. Returns true if the fence is raised, and the use must fail.
    * Otherwise the fence will not be raised.
@@ -74,33 +107,36 @@ export class FenceGuard {
     return isRaised;
   }
 
-  /** A job that is under way may have read the clock already, so the guard stays for a moment. That begins when the event loop next turns. */
   close(): void {
-    setImmediate(() => setTimeout(() => openGuards.delete(this), LAST_JOBS_MS).unref()).unref();
+    openGuards.delete(this);
   }
 }
 
-export const behindFence = <Result>(guard: FenceGuard, work: () => Result): Result => current.run(guard, work);
+export const behindFence = <Result>(guard: FenceGuard, work: () => Result): Result => current.run(guard.find, work);
+
+export const outsideFence = <Result>(work: () => Result): Result => current.run(null, work);
+
+/** Puts the rest of the running callback behind a guard, unless that callback has begun behind one or outside the fence. */
+export function enterUnlessFenced(find: FindGuard): void {
+  if (current.getStore() === undefined) current.enterWith(find);
+}
 
 /** From now on, all code of this process is behind the fence. */
 export function guardWholeProcess(guard: FenceGuard): void {
   guardOfProcess = guard;
 }
 
-/** The guard behind which the running code has begun, even if its case has ended. */
-function guardOfOrigin(): FenceGuard | undefined {
-  const stored = current.getStore();
-  return stored === null ? undefined : (stored ?? guardOfProcess);
-}
-
-export function currentGuard(): FenceGuard | undefined {
-  const guard = guardOfOrigin();
-  return guard !== undefined && openGuards.has(guard) ? guard : undefined;
+/** `otherwise` finds a guard for code that is behind none, and is not the fence's own. */
+export function currentGuard(otherwise?: FindGuard): FenceGuard | undefined {
+  const find = current.getStore();
+  return find === null ? undefined : (find?.() ?? guardOfProcess ?? otherwise?.());
 }
 
 export function noteFileOfNode(path: string): void {
   for (const { filesOfNode } of openGuards) filesOfNode.add(path);
 }
+
+type GuardOfCall = (values: readonly unknown[]) => FenceGuard | undefined;
 
 /** One call of a wrapped method. `proceed` calls the real method, by default with the same values. */
 export interface InterceptedCall {
@@ -114,18 +150,18 @@ export interface InterceptedCall {
 
 /**
  * Lets `handler` decide each call of a method or a constructor that comes from behind a fence. The wrapper stays for the life of the process,
- * and passes all other calls on. Returns false if there is no such method, or if it cannot be replaced.
+ * and passes all other calls on, unless `guardOfCall` has a guard for their values. Returns false if there is no such method, or if it cannot be replaced.
  */
 export function wrapIfPossible(
   owner: object,
   name: string,
   handler: (call: InterceptedCall) => unknown,
-  findGuard = currentGuard,
+  guardOfCall?: GuardOfCall,
 ): boolean {
   const real: unknown = undefinedIfThrows(() => Reflect.get(owner, name));
   if (typeof real !== 'function') return false;
   const decide = (self: object, values: readonly unknown[], call: (values: readonly unknown[]) => unknown): unknown => {
-    const guard = findGuard();
+    const guard = currentGuard(guardOfCall && (() => guardOfCall(values)));
     if (guard === undefined) return call(values);
     const within = (work: () => unknown): unknown => behindFence(guard, work);
     const proceed = (changed = values): unknown => within(() => call(changed));
@@ -140,13 +176,13 @@ export function wrapIfPossible(
 }
 
 /** Like `wrapIfPossible`, for a method without which the fence would have a hole. */
-export function wrap(owner: object, name: string, handler: (call: InterceptedCall) => unknown): void {
-  if (!wrapIfPossible(owner, name, handler)) throw new Error(`${name} is missing or fixed`);
-}
-
-/** Lets `handler` decide the calls of code that has begun behind a fence, and is still running long after its case. */
-export function wrapAfterCase(owner: object, name: string, handler: (call: InterceptedCall) => unknown): void {
-  wrapIfPossible(owner, name, handler, () => (currentGuard() === undefined ? guardOfOrigin() : undefined));
+export function wrap(
+  owner: object,
+  name: string,
+  handler: (call: InterceptedCall) => unknown,
+  guardOfCall?: GuardOfCall,
+): void {
+  if (!wrapIfPossible(owner, name, handler, guardOfCall)) throw new Error(`${name} is missing or fixed`);
 }
 
 /** Throws unless `use`, which must change nothing, makes Node call that function of a native module. Node may have got another object. */
@@ -183,6 +219,6 @@ export const nativePrototypeOf = (module: string, name: string): object =>
 
 /** Makes an error with a `code`, like that of a failed system call. */
 export const fenceError = (code: string, what: string): Error =>
-  Object.assign(new Error(`${code}: the clock of the test is ahead, so the test keeps the program from ${what}`), {
+  Object.assign(new Error(`${code}: the clock has been far ahead, so the test keeps the program from ${what}`), {
     code,
   });

@@ -1,5 +1,5 @@
 /**
- * Installs the fence in JavaScript, once for each process, by wrapping Node's functions for files, sockets, SQLite, child processes, threads and addons.
+ * Installs the fence in JavaScript, once for each process, by wrapping Node's functions for files, sockets, signals, SQLite, child processes, threads and addons.
  * `Fence.inside` and the preloaded script call this. The wrappers stay, but stop only the code that runs behind a `Guard`.
  */
 import { syncBuiltinESMExports } from 'node:module';
@@ -9,6 +9,7 @@ import { describeUnwrappedBackup } from './backups.ts';
 import { fenceChildren } from './children.ts';
 import { fenceFiles } from './files.ts';
 import type { InterceptedCall } from './guard.ts';
+import { fenceSignals } from './signals.ts';
 import { fenceSockets } from './sockets.ts';
 import { fenceSqlite } from './sqlite.ts';
 import { fenceThreads } from './threads.ts';
@@ -27,6 +28,7 @@ function install({ findScript, isWholeProcess, onCallOfAddon }: Installation): s
   try {
     fenceFiles();
     fenceSockets();
+    fenceSignals();
     fenceSqlite();
     fenceChildren(findScript, isWholeProcess);
     fenceThreads(findScript, isWholeProcess);

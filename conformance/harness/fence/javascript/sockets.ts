@@ -21,8 +21,8 @@ import {
   type Method,
   nativePrototypeOf,
   wrap,
-  wrapAfterCase,
 } from './guard.ts';
+import { guardOfRefusedServer, noteRefusedServer } from './stopped-calls.ts';
 
 const UNKNOWN_PIPE = 'a Unix socket or a process that was connected before the case began';
 
@@ -31,9 +31,9 @@ const pathsOfPipes = new WeakMap<object, string>();
 
 const nameOf = (address: Address): string => `the server at ${addressText(address)}`;
 
-function refuse({ journal, refusedServers }: FenceGuard, server: string): void {
-  journal.add('refused', server);
-  refusedServers.add(server);
+function refuse(guard: FenceGuard, server: string): void {
+  guard.journal.add('refused', server);
+  noteRefusedServer(guard, server);
 }
 
 /** The native `connect` returns the negative number of an error. */
@@ -41,6 +41,7 @@ function onConnect({ guard, self, proceed }: InterceptedCall, address: Address):
   const { journal } = guard;
   guard.connections.add(self);
   const listener = ownerOfAddress(journal, address);
+  if (listener === 'of the test' && 'port' in address) guard.noteWork();
   if (listener === 'of the test') return proceed();
   if (!journal.isRaised) {
     if (listener === 'outside') guard.noteUse(nameOf(address));
@@ -50,14 +51,12 @@ function onConnect({ guard, self, proceed }: InterceptedCall, address: Address):
   return -constants.errno.ECONNREFUSED;
 }
 
-/**
- * A client such as that of Redis keeps a command that it could not send, and connects again until it can. The command was made by the clock
- * that was ahead. So those attempts still fail when the case has ended.
- */
 function fenceConnect(owner: object, name: string, addressOf: (values: readonly unknown[]) => Address): void {
-  wrap(owner, name, (call) => onConnect(call, addressOf(call.values)));
-  wrapAfterCase(owner, name, ({ guard, values, proceed }) =>
-    guard.refusedServers.has(nameOf(addressOf(values))) ? -constants.errno.ECONNREFUSED : proceed(),
+  wrap(
+    owner,
+    name,
+    (call) => onConnect(call, addressOf(call.values)),
+    (values) => guardOfRefusedServer(nameOf(addressOf(values))),
   );
 }
 
@@ -131,7 +130,7 @@ function onDatagram({ guard: { journal }, self, values, proceed }: InterceptedCa
   const address = { host: peer.address, port: peer.port };
   const listener = ownerOfAddress(journal, address);
   if (listener === 'of the test') return proceed();
-  journal.add('ignored', nameOf(address));
+  journal.noteIgnored(nameOf(address), 'altered');
   return 1 + Buffer.concat(pieces as Uint8Array[]).length;
 }
 

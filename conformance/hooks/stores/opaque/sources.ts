@@ -51,7 +51,9 @@ export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSou
 /** Starts a Redis in the folder and on the clock of the site, and adds its process to `processes`. */
 async function redisAt(site: ServerSite, processes: Process[], password = ''): Promise<RelayedStore> {
   const address = { host: '127.0.0.1', port: await freePort() };
-  const settings = ['--bind', address.host, '--port', String(address.port)];
+  /** `../../time/saved-data.ts` needs these two. */
+  const forRestores = ['--enable-debug-command', 'local', '--enable-protected-configs', 'local'];
+  const settings = ['--bind', address.host, '--port', String(address.port), ...forRestores];
   await startRedis(site.folder, { password, settings, processes, clock: site.clockVariables });
   const login = password === '' ? '' : `default:${encodeURIComponent(password)}@`;
   const directUrl = `redis://${login}${address.host}:${address.port}`;

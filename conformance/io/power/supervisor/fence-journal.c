@@ -41,12 +41,14 @@ bool has_entry_above(const char *kind, const char *path) {
   return false;
 }
 
-int number_in_entry(const char *kind) {
+const char *first_entry(const char *kind) {
   char start[64];
   int start_length = snprintf(start, sizeof start, "\n%s\t", kind);
   const char *line = (read_new_lines(), strstr(text, start));
-  return line ? atoi(line + start_length) : 0;
+  return line ? line + start_length : NULL;
 }
+
+int harness_id(void) { return atoi(first_entry("harness")); }
 
 void add_entry(const char *kind, const char *value) {
   char line[LONGEST_LINE], one_line[sizeof(Path)];

@@ -38,7 +38,7 @@ static bool is_open_in_tree(int pid, const char *socket) {
 static enum listener owner_of(unsigned long inode) {
   char socket[64];
   snprintf(socket, sizeof socket, "socket:[%lu]", inode);
-  return is_open_in_tree(getpid(), socket) || is_open_in_tree(number_in_entry("harness"), socket) ? OF_TEST : OUTSIDE;
+  return is_open_in_tree(getpid(), socket) || is_open_in_tree(harness_id(), socket) ? OF_TEST : OUTSIDE;
 }
 
 static FILE *open_table(const Call *call, const char *protocol, const char *version) {

@@ -97,14 +97,15 @@ Answer on_connect(const Call *call) {
   const __u64 *argument = call->data.args;
   Peer peer;
   struct stat socket;
-  if (!read_peer(call, argument[1], argument[2], &peer) || !stat_descriptor(call, argument[0], &socket)) return on_unreadable();
+  if (!read_peer(call, argument[1], argument[2], &peer) || !stat_descriptor(call, argument[0], &socket)) return on_unreadable(call);
   bool is_datagram = is_udp(call, argument[0]);
   Server server = server_at(call, &peer, is_datagram);
   struct connection *earlier = connection_of(socket.st_ino);
   if (earlier) earlier->socket = 0;
+  if (server.listener == OF_TEST && !is_datagram && peer.any.sa_family != AF_UNIX) note_work(call);
   if (server.listener == OF_TEST) return GO_ON;
   if (!is_datagram && is_fence_raised()) {
-    if (server.listener == OUTSIDE) return refuse(server.name, ECONNREFUSED);
+    if (server.listener == OUTSIDE) return refuse(call, server.name, ECONNREFUSED);
     return peer.any.sa_family == AF_UNIX && peer.local.sun_path[0] ? -ENOENT : -ECONNREFUSED;
   }
   if (!is_datagram && server.listener == OUTSIDE) note_outside_use(call, server.name);
@@ -122,22 +123,22 @@ Answer on_bind(const Call *call) {
   return GO_ON;
 }
 
-static Answer stop_sending(const Server *server, bool is_datagram, Answer result) {
+static Answer stop_sending(const Call *call, const Server *server, bool is_datagram, Answer result) {
   if (server->listener == OF_TEST) return GO_ON;
-  if (!is_datagram) return refuse(server->name, ECONNRESET);
-  return server->listener == NOBODY ? result : pretend_done(server->name, result);
+  if (!is_datagram) return refuse(call, server->name, ECONNRESET);
+  return server->listener == NOBODY ? result : pretend_altered(call, server->name, result);
 }
 
 Answer on_send(const Call *call, int descriptor, uint64_t address, size_t size, Answer result) {
   Peer peer;
   struct stat socket;
   if ((connection_count == 0 && address == 0) || !is_fence_raised()) return GO_ON;
-  if (!stat_descriptor(call, descriptor, &socket)) return on_unreadable();
+  if (!stat_descriptor(call, descriptor, &socket)) return on_unreadable(call);
   if (!S_ISSOCK(socket.st_mode)) return GO_ON;
   const struct connection *connection = connection_of(socket.st_ino);
-  if (address == 0 || size == 0) return connection ? stop_sending(&connection->server, connection->is_datagram, result) : GO_ON;
-  if (!read_peer(call, address, size, &peer)) return on_unreadable();
+  if (address == 0 || size == 0) return connection ? stop_sending(call, &connection->server, connection->is_datagram, result) : GO_ON;
+  if (!read_peer(call, address, size, &peer)) return on_unreadable(call);
   bool is_datagram = is_udp(call, descriptor) || peer.any.sa_family == AF_UNIX;
   Server server = server_at(call, &peer, is_datagram);
-  return stop_sending(&server, is_datagram, result);
+  return stop_sending(call, &server, is_datagram, result);
 }

@@ -1,7 +1,7 @@
 /*
- * With --fence FOLDER, the command changes no file and reaches no server outside the test while FOLDER has a file named "raised". The harness raises the fence
- * while the program's clock is far ahead, so that a clean-up job cannot delete real data. This file sorts the system calls, and fence-files.c and
- * fence-servers.c answer them.
+ * With --fence FOLDER, the command changes no file, and reaches no server or process, outside the test while FOLDER has a file named "raised". The harness raises the fence
+ * while the program's clock is far ahead, so that a clean-up job cannot delete real data. This file sorts the system calls, and fence-files.c,
+ * fence-servers.c and fence-processes.c answer them.
  */
 #include "fence.h"
 #include <sys/socket.h>
@@ -11,15 +11,18 @@ enum { MAX_PIECES = 1024 };
 
 const char *fence_folder;
 
+/* The entry keeps the fence raised for a daemon that outlives the folder. */
 bool is_fence_raised(void) {
   static Path flag;
   if (!flag.text[0]) snprintf(flag.text, sizeof flag.text, "%s/raised", fence_folder);
-  return access(flag.text, F_OK) == 0;
+  return has_entry("stays", "raised") || access(flag.text, F_OK) == 0;
 }
 
-Answer pretend_done(const char *what, Answer result) { return add_entry("ignored", what), result; }
+Answer pretend_written(const char *path, Answer result) { return add_entry("ignored", path), add_entry("written", path), result; }
 
-Answer refuse(const char *what, int error) { return add_entry("refused", what), -error; }
+Answer pretend_altered(const Call *call, const char *what, Answer result) { return add_entry("ignored", what), add_entry_of_caller(call, "altered", what), result; }
+
+Answer refuse(const Call *call, const char *what, int error) { return add_entry_of_caller(call, "refused", what), -error; }
 
 void note_outside_use(const Call *call, const char *what) {
   char path[64], name[32] = "";
@@ -32,11 +35,11 @@ void note_outside_use(const Call *call, const char *what) {
   add_entry("used", entry.text);
 }
 
-/* Answers a call of a process that the fence cannot examine. Before the fence is raised, such a process keeps the harness from raising it. */
-static Answer on_unknown(const char *process) { return is_fence_raised() ? refuse(process, EACCES) : (add_entry("unfenced", process), GO_ON); }
+/* Before the fence is raised, such a call keeps the harness from raising it. */
+Answer on_unfenceable(const Call *call, const char *what) { return is_fence_raised() ? refuse(call, what, EACCES) : (add_entry("unfenced", what), GO_ON); }
 
-Answer on_unreadable(void) {
-  if (errno == EACCES || errno == EPERM) return on_unknown("a process that does not let the supervisor look into it");
+Answer on_unreadable(const Call *call) {
+  if (errno == EACCES || errno == EPERM) return on_unfenceable(call, "a process that does not let the supervisor look into it");
   return is_fence_raised() ? -EFAULT : GO_ON;
 }
 
@@ -63,7 +66,7 @@ static Answer on_write_of_pieces(const Call *call) {
 static Answer on_message(const Call *call, uint64_t address) {
   struct msghdr message;
   if (!is_fence_raised()) return GO_ON;
-  if (!read_memory(call, address, &message, sizeof message)) return on_unreadable();
+  if (!read_memory(call, address, &message, sizeof message)) return on_unreadable(call);
   Answer answer = on_send(call, call->data.args[0], (uint64_t)message.msg_name, message.msg_namelen, 0);
   return answer == 0 ? length_of_pieces(call, (uint64_t)message.msg_iov, message.msg_iovlen) : answer;
 }
@@ -81,7 +84,7 @@ static Answer on_messages(const Call *call) {
 static Answer answer_to(const Call *call) {
   const __u64 *argument = call->data.args;
   uint64_t flags;
-  if (is_foreign(call)) return on_unknown("a program of another architecture");
+  if (is_foreign(call)) return on_unfenceable(call, "a program of another architecture");
   if (sets_up_async_io(call)) return reports_syncs ? GO_ON : -ENOSYS;
   switch (call->data.nr) {
     case SYS_connect: return on_connect(call);
@@ -89,6 +92,12 @@ static Answer answer_to(const Call *call) {
     case SYS_sendto: return on_send(call, argument[0], argument[4], argument[5], argument[2]);
     case SYS_sendmsg: return on_message(call, argument[1]);
     case SYS_sendmmsg: return on_messages(call);
+
+    case SYS_kill: case SYS_tkill: case SYS_tgkill: case SYS_rt_sigqueueinfo: case SYS_rt_tgsigqueueinfo: return on_signal(call, argument[0]);
+    case SYS_pidfd_send_signal: return on_signal_by_descriptor(call);
+    case SYS_ptrace: return on_control_of_process(call, argument[1]);
+    case SYS_process_vm_writev: return on_control_of_process(call, argument[0]);
+    case SYS_shmctl: case SYS_semctl: return is_fence_raised() ? refuse(call, "shared memory or semaphores of System V", EPERM) : GO_ON;
 
     case SYS_write: case SYS_pwrite64: return on_write(call, argument[0], argument[2]);
     case SYS_writev: case SYS_pwritev: case SYS_pwritev2: return on_write_of_pieces(call);
@@ -99,7 +108,7 @@ static Answer answer_to(const Call *call) {
     case SYS_mmap: return on_map(call);
 
     case SYS_openat: return on_open(call, argument[0], argument[1], argument[2]);
-    case SYS_openat2: return read_memory(call, argument[2], &flags, sizeof flags) ? on_open(call, argument[0], argument[1], flags) : on_unreadable();
+    case SYS_openat2: return read_memory(call, argument[2], &flags, sizeof flags) ? on_open(call, argument[0], argument[1], flags) : on_unreadable(call);
     case SYS_fchmod: case SYS_fchown: case SYS_fsetxattr: case SYS_fremovexattr: return on_change_of_descriptor(call, argument[0]);
     case SYS_fchmodat: return on_change(call, argument[0], argument[1], true);
     case SYS_utimensat: case SYS_fchmodat2: return on_change(call, argument[0], argument[1], !(argument[3] & AT_SYMLINK_NOFOLLOW));

@@ -1,13 +1,15 @@
 /*
  * Builds and installs the seccomp filter, which says at which system calls a thread must wait for the supervisor. The filter survives fork and exec, and holds
- * for static programs too. WATCH stops a call always, and WATCH_WITH_FLAG only if the given argument has one of the flags.
+ * for static programs too. WATCH stops a call always, and its other forms only for some values of the given argument.
  */
 #include "supervisor.h"
 #include <linux/filter.h>
 #include <linux/fs.h>
 #include <stddef.h>
+#include <sys/ipc.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/ptrace.h>
 
 /* This flag keeps a signal from making a waiting fsync fail with EINTR. It is always passed, so the kernel must be Linux 5.19 or
  * later. Only the headers may be older. */
@@ -23,6 +25,10 @@
 #define WATCH(name) IF(BPF_JEQ, SYS_##name, 1), WAIT
 #define WATCH_WITH_FLAG(name, argument, flags) \
   IF(BPF_JEQ, SYS_##name, 4), LOAD(args[argument]), IF(BPF_JSET, flags, 1), WAIT, ALLOW
+#define WATCH_WITH_VALUES(name, argument, one, other) \
+  IF(BPF_JEQ, SYS_##name, 6), LOAD(args[argument]), IF(BPF_JEQ, one, 1), WAIT, IF(BPF_JEQ, other, 1), WAIT, ALLOW
+#define WATCH_UNLESS_ZERO(name, argument) WATCH_WITH_FLAG(name, argument, UINT32_MAX)
+#define PASS(name) IF(BPF_JEQ, SYS_##name, 1), ALLOW
 
 /* The filter is made of these groups of rules. The first that names a call decides. */
 
@@ -37,15 +43,19 @@ static const struct sock_filter SYNCS[] = {WATCH(fsync), WATCH(fdatasync), WATCH
 
 static const struct sock_filter SQLITE_STEPS[] = {WATCH(pwrite64), IF(BPF_JEQ, SYS_fcntl, 4), LOAD(args[1]), IF(BPF_JEQ, F_SETLK, 1), WAIT, ALLOW};
 
-/* What the fence needs besides CHANGES: the calls that reach a server, change the attributes of a file, or open one for writing. */
+/* What the fence needs besides CHANGES: the calls that reach a server or a process, change the attributes of a file, or open one. */
 static const struct sock_filter FENCED_CALLS[] = {
     WATCH(connect), WATCH(bind), WATCH(sendto), WATCH(sendmsg), WATCH(sendmmsg),
     WATCH(fchmod), WATCH(fchmodat), WATCH(fchmodat2), WATCH(fchown), WATCH(fchownat), WATCH(utimensat),
     WATCH(setxattr), WATCH(lsetxattr), WATCH(fsetxattr), WATCH(removexattr), WATCH(lremovexattr), WATCH(fremovexattr),
-    WATCH_WITH_FLAG(openat, 2, O_ACCMODE | O_CREAT | O_TRUNC),
+    WATCH(openat),
+    /* The signal 0 only asks whether a process exists. */
+    WATCH_UNLESS_ZERO(kill, 1), WATCH_UNLESS_ZERO(tkill, 1), WATCH_UNLESS_ZERO(tgkill, 2), WATCH_UNLESS_ZERO(pidfd_send_signal, 1),
+    WATCH_UNLESS_ZERO(rt_sigqueueinfo, 1), WATCH_UNLESS_ZERO(rt_tgsigqueueinfo, 2),
+    WATCH_WITH_VALUES(ptrace, 0, PTRACE_ATTACH, PTRACE_SEIZE), WATCH(process_vm_writev),
+    WATCH_WITH_VALUES(shmctl, 1, IPC_RMID, IPC_SET), WATCH_WITH_VALUES(semctl, 2, IPC_RMID, IPC_SET),
 #ifdef SYS_open
-    WATCH(chmod), WATCH(chown), WATCH(lchown), WATCH(utime), WATCH(utimes), WATCH(futimesat),
-    WATCH_WITH_FLAG(open, 1, O_ACCMODE | O_CREAT | O_TRUNC),
+    WATCH(chmod), WATCH(chown), WATCH(lchown), WATCH(utime), WATCH(utimes), WATCH(futimesat), WATCH(open),
 #endif
 };
 
@@ -67,10 +77,15 @@ static const struct sock_filter CHANGES[] = {
     WATCH(io_uring_setup), WATCH(io_setup),
 
     /* A clone replaces the bytes of a file by those of another. */
-    IF(BPF_JEQ, SYS_ioctl, 5), LOAD(args[1]), IF(BPF_JEQ, FICLONE, 1), WAIT, IF(BPF_JEQ, FICLONERANGE, 1), WAIT,
+    WATCH_WITH_VALUES(ioctl, 1, FICLONE, FICLONERANGE),
 };
 
 static const struct sock_filter OTHER_CALLS[] = {ALLOW};
+
+static const struct sock_filter OTHER_CALLS_BEHIND_FENCE[] = {
+#include "harmless-calls.h"
+    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
+};
 
 #define APPEND(group) (end = mempcpy(end, group, sizeof group))
 
@@ -81,7 +96,8 @@ static int install(bool is_for_sqlite) {
   else if (reports_syncs || watched_folder) APPEND(SYNCS);
   if (fence_folder) APPEND(FENCED_CALLS);
   if (fence_folder || !is_for_sqlite) APPEND(CHANGES);
-  APPEND(OTHER_CALLS);
+  if (fence_folder) APPEND(OTHER_CALLS_BEHIND_FENCE);
+  else APPEND(OTHER_CALLS);
   struct sock_fprog program = {end - rules, rules};
   unsigned long flags = SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV;
   return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags, &program);

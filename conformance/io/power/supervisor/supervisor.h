@@ -41,7 +41,24 @@
 #define SYS_fchmodat2 452
 #endif
 #ifndef SYS_io_uring_setup
+#define SYS_pidfd_send_signal 424
 #define SYS_io_uring_setup 425
+#endif
+#ifndef SYS_clone3
+#define SYS_pidfd_open 434
+#define SYS_clone3 435
+#endif
+#ifndef SYS_close_range
+#define SYS_close_range 436
+#endif
+#ifndef SYS_faccessat2
+#define SYS_faccessat2 439
+#endif
+#ifndef SYS_epoll_pwait2
+#define SYS_epoll_pwait2 441
+#endif
+#ifndef SYS_futex_waitv
+#define SYS_futex_waitv 449
 #endif
 
 /* The socket to the harness, and the descriptor on which the kernel delivers the calls. */

@@ -3,8 +3,7 @@
  * of its own, such as a clean-up job. While that clock is ahead, a *fence* keeps the sink from files and servers outside the test. `processClock.giveUp`
  * records why the clock cannot be moved, and `whyNot` returns that reason. `trial.remarks` are the warnings and notes of the report.
  */
-import type { Fence } from '../../../harness/fence/fence.ts';
-import { hasInterfered, violationBehindFence } from '../../../harness/fence/verdicts.ts';
+import type { ProcessClock } from '../../../harness/process/process-clock.ts';
 import { NotApplicable, UnansweredCall } from '../../../io/could-not-run.ts';
 import type { Trial } from '../../trial.ts';
 import type { CaseStep, CaseSteps } from './step-runner.ts';
@@ -19,11 +18,11 @@ function warn(trial: Trial, why: string): void {
 }
 
 /** Ends the case with a warning in place of its failure, if the fence may have caused that failure. */
-function excuseFailure(trial: Trial, fence: Fence): void {
+function excuseFailure(trial: Trial, clock: ProcessClock): void {
   const [failure] = trial.failures;
-  if (failure === undefined || !hasInterfered(fence)) return;
-  const remedy = 'write into dataDir (FINALITY_DATA_DIR)';
-  trial.remarks.push(violationBehindFence(fence, `${failure.clause}: ${failure.saw}`, remedy));
+  const verdict = clock.verdictBehindFence(failure && `${failure.clause}: ${failure.saw}`);
+  if (verdict.is !== 'doubtful') return;
+  trial.remarks.push(verdict.warning);
   trial.withdrawFailures();
   throw new NotApplicable('the sink broke a rule after the test had kept it from data outside the test');
 }
@@ -62,7 +61,7 @@ export function acrossWeeks(given: CaseSteps, checks: CaseSteps): CaseStep {
       if (!(error instanceof UnansweredCall)) throw error;
       processClock.giveUp(`it stopped responding when its clock was moved: ${error.message}`);
     } finally {
-      excuseFailure(trial, processClock.fence);
+      excuseFailure(trial, processClock);
     }
     const { whyNot } = processClock;
     if (whyNot !== undefined) warn(trial, whyNot);

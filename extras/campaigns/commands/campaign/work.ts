@@ -4,16 +4,14 @@
  */
 import type { JobHelpers, Runner, WorkerEvents } from 'graphile-worker';
 import * as z from 'zod';
+import { printToStderr, progressLine } from '../../../../bin/output/terminal.ts';
 import { bundledLibrary } from '../../../../conformance/io/libraries/bundled.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
-import {
-  blockJob,
-  isBlockDone,
-  keepBlock,
-  type Planned,
-  plannedCampaign,
-  taskOf,
-} from '../../library/campaigns.ts';
+import { type WorkerOptions, workersFrom } from '../../../../runs/library/work.ts';
+import { VERSION } from '../../../../runs/version.ts';
+import type { JobRunner } from '../../../../runs/workers/jobs.ts';
+import { threadPool } from '../../../../runs/workers/worker-pool.ts';
+import { blockJob, isBlockDone, keepBlock, type Planned, plannedCampaign, taskOf } from '../../library/campaigns.ts';
 import {
   asDatabaseProblem,
   CONNECTION_FAILED,
@@ -25,11 +23,6 @@ import {
 import { WorkerLivenessLock } from '../../library/presence.ts';
 import { retryWhileDatabaseRestarts } from '../../library/restarts.ts';
 import { DEBUG_ONLY_LOGGER, install, isInstalled, QUEUE_SCHEMA } from '../../library/tables.ts';
-import { type WorkerOptions, workersFrom } from '../../../../runs/library/work.ts';
-import { VERSION } from '../../../../runs/version.ts';
-import type { JobRunner } from '../../../../runs/workers/jobs.ts';
-import { threadPool } from '../../../../runs/workers/worker-pool.ts';
-import { printToStderr, progressLine } from '../../../../bin/output/terminal.ts';
 
 export interface WorkOptions extends DatabaseChoice, WorkerOptions {
   readonly stay?: boolean;

@@ -1,7 +1,11 @@
 /** `test effects` skips two days, in which the jobs of a program must not touch data outside the test. */
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { JOBS, type Job, outside, program } from '../../../../test/conformance/harness/fence/outside.ts';
+import { aJob, JOBS, type Job, outside, program } from '../../../../test/conformance/harness/fence/outside.ts';
 import { warningsIn } from '../../../../test/conformance/hooks/run.ts';
+import { seedOr } from '../../../../test/search.ts';
 import { HERE, reported } from '../promises/files.ts';
 import { failedIn, tester } from '../tested.ts';
 
@@ -36,6 +40,40 @@ test('a refused call ends the use of the clock, and nothing outside changes', as
   const { result, text } = await tested(file, { ...FEW, contain: false });
   expect([failedIn(result), state()], text).toEqual([[], before]);
   expect(warningsIn(result), text).toContain('clock-not-moved:service');
+});
+
+test('a program that remembers its jobs for a later run changes nothing outside', () => {
+  const someJobs = fc.array(
+    aJob.filter(([job]) => !job.endsWith('-held')),
+    { minLength: 4, maxLength: 12 },
+  );
+  const property = fc.asyncProperty(
+    someJobs,
+    fc.constantFrom('temporary file', 'data folder', 'timer'),
+    async (jobs, memory) => {
+      const temporary = join(tmpdir(), `outbox-${crypto.randomUUID()}`);
+      const file = participant([]);
+      const [PLAN, before] = [JSON.stringify({ ...planOf(jobs), at: Date.now(), memory, temporary }), state()];
+      const preload = written(
+        `process.env.PLAN = ${JSON.stringify(PLAN)};
+      await (await import(${JSON.stringify(program('later.mjs'))})).actLater(process.env.DATA);`,
+        'later.mjs',
+      );
+      const warehouse = { run: `node --import ${preload} participant.mjs`, port: 'env:PORT' };
+      const { result, text } = await tested(
+        { ...file, services: { warehouse } },
+        { ...FEW, only: 'time-passes,restart', contain: false },
+      );
+      expect([failedIn(result), state()], text).toEqual([[], before]);
+    },
+  );
+  const signals: Job[] = [['signal', 'a.log', 'sync'], ...ROTATION];
+  return fc.assert(property, {
+    seed: seedOr(1),
+    numRuns: 2,
+    examples: [[signals, 'temporary file']],
+    endOnFailure: true,
+  });
 });
 
 test('a violation that follows an ignored change is a warning', async () => {

@@ -39,14 +39,14 @@ export const SUITE_ADVICE = {
       'The test moves clocks forward, so that timers, expiries and clean-up jobs run early. It could not move the clock that the subject names, was not allowed to skip weeks there, or had to keep the program from a server outside the test, and the message says why.',
     why: 'A program that frees a reservation on a timeout would pass. In production it then refuses the payment of a transaction that has been committed.',
     repair:
-      'Let the test start the program and its servers (`provider: { run }` and `database: { kind, setup }`, or `run` and `kind` in a file) on Linux with a C compiler, and give a whole sink the capability `virtualClock`. If the jobs of your hooks may delete all old data of a store or service that runs already, allow a skip of weeks by `longSkips: true`. If a clock cannot be moved, check yourself that nothing ends a reservation early, and accept the id with its subject.',
+      'Let the test start the program and its servers (`provider: { run }` and `database: { kind, setup }`, or `run` and `kind` in a file) on Linux with a C compiler, and give a whole sink the capability `virtualClock`. `longSkips: true` allows a skip of weeks on a store or service that runs already, but removes the protection of all your data, so that your jobs may really delete it. If a clock cannot be moved, check yourself that nothing ends a reservation early, and accept the id with its subject.',
   },
   'violated-behind-fence': {
     tried:
-      'While the clock of a program leads by more than ten minutes, the test ignores its changes to files outside the test, and keeps it from other servers. That has happened, and a check has failed afterwards.',
+      'Once the clock of a program has led by more than ten minutes, the test ignores its changes to files outside the test, and keeps it from other servers. The program has got an error, or could have read such a change back, and a check has failed afterwards.',
     why: 'The violation is a real bug, unless the program needs the data that it could not change. The test cannot tell the two apart.',
     repair:
-      'Repair the violation. Or let the program write its logs and other files into `dataDir` (FINALITY_DATA_DIR), and use only servers that the test starts: the run then passes, or fails with a cause. For hooks and `test effects`, `longSkips: true` lifts the fence, and your jobs may then delete all old data.',
+      'Repair the violation. Or let the program write its logs and other files into `dataDir` (FINALITY_DATA_DIR), and use only servers that the test starts: the run then passes, or fails with a cause. For hooks and `test effects`, `longSkips: true` lifts the fence. That removes the protection of your data, so that your jobs may really delete it.',
   },
   'power-not-cut': {
     tried:
@@ -215,6 +215,20 @@ export const SUITE_ADVICE = {
     why: 'What the program does after that time was not seen, such as a late effect of a canceled task.',
     repair:
       'Raise `--call-timeout`, which is in milliseconds, above the time of your slowest call or task. If the call should be quick, find out why it hangs.',
+  },
+  'changes-ignored': {
+    tried:
+      'The suite moved the clock of your hooks ahead by more than ten minutes. From then on it answered their changes of files outside the test, and their signals to other processes, as if those had been carried out.',
+    why: 'That keeps a clean-up job from deleting real data. The lines that the hooks have logged to such a file are lost.',
+    repair:
+      'Nothing needs to change. To keep a log, let the hooks write it into `dataDir` (FINALITY_DATA_DIR), or to stderr.',
+  },
+  'future-in-store': {
+    tried:
+      'The suite moved the clock of your programs ahead by more than ten minutes. It puts the data of a store that it has started back afterwards, but never changes a store that you give by its URL.',
+    why: 'A job may have queued work there, such as "purge what is older than a week". The hooks stay fenced until the process of the test ends, but any other program would carry that work out.',
+    repair:
+      'Empty the store before another program uses it, or let the test start the store, by `database: { kind, setup }`.',
   },
   'late-hold': {
     tried:

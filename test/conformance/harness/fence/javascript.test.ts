@@ -1,6 +1,6 @@
 /** The fence around a function, without a suite or a clock. */
 
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { connect, createServer } from 'node:http2';
@@ -26,7 +26,7 @@ import { aJob, JOBS, type Job, outside, program } from './outside.ts';
 vi.stubEnv('ESBUILD_WORKER_THREADS', '0');
 
 const { prepareJobs } = await import(program('jobs.mjs'));
-const { planOf, state, port, folder: elsewhere } = await outside();
+const { planOf, state, port, pid, folder: elsewhere } = await outside();
 const ofTest = folder();
 afterAll(ofTest.remove);
 
@@ -67,7 +67,7 @@ test('nothing outside changes, and the fence says that it has kept something fro
     fc.asyncProperty(fc.array(aFenceableJob, { minLength: 1, maxLength: 6 }), async (jobs) => {
       const { before, fence } = await runJobs(jobs, MAX_UNFENCED_LEAD_MS + 1);
       expect(state()).toEqual(before);
-      expect(fence.refused ?? fence.ignored[0]).toBeDefined();
+      expect(fence.interference.refused ?? fence.interference.ignored[0]).toBeDefined();
     }),
     { seed: seedOr(1), numRuns: runsOf(100) },
   ));
@@ -87,7 +87,7 @@ test('an ignored change succeeds, and other code of the process is not fenced', 
     expect(() => fs.unlinkSync(`${log}.missing`)).toThrow('ENOENT');
   });
   fs.appendFileSync(log, '!');
-  expect([fs.readFileSync(log, 'utf8'), fence.ignored, fence.refused]).toEqual([
+  expect([fs.readFileSync(log, 'utf8'), fence.interference.ignored, fence.interference.refused]).toEqual([
     'the data of a.log!',
     [`${fs.realpathSync(log)}.new`, fs.realpathSync(log)],
     undefined,
@@ -107,7 +107,7 @@ test('a new temporary folder, and a server in this process, belong to the test',
       await text(session.request()).finally(() => session.close()),
     ];
   });
-  expect([seen, fence.ignored, fence.refused]).toEqual([['kept', 'paid'], [], undefined]);
+  expect([seen, fence.interference.ignored, fence.interference.refused]).toEqual([['kept', 'paid'], [], undefined]);
 });
 
 test('a link in the test leads no removal outside, also with a slash at its end', () => {
@@ -121,7 +121,7 @@ test('a link in the test leads no removal outside, also with a slash at its end'
 test('a program that is not installed is missing as ever', async () => {
   const fence = raisedFence();
   await expect(fence.inside(() => promisify(execFile)('no-such-tool'))).rejects.toMatchObject({ code: 'ENOENT' });
-  expect(fence.refused).toBeUndefined();
+  expect(fence.interference.refused).toBeUndefined();
 });
 
 test('a new thread is still the main module, and gets work through a port', async () => {
@@ -132,22 +132,59 @@ test('a new thread is still the main module, and gets work through a port', asyn
     port1.postMessage(7);
     return once(port1, 'message');
   });
-  expect([response, fence.refused]).toEqual([[[7, true]], undefined]);
+  expect([response, fence.interference.refused]).toEqual([[[7, true]], undefined]);
 });
 
-test('a job that outlives its case and the folder of its fence changes nothing', async () => {
+test('a job that outlives its case and the folder of its fence changes nothing, and says so', async () => {
   planOf([]);
+  const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => printed.mockRestore());
   const [before, fence, log] = [state(), raisedFence(), join(elsewhere, 'a.log')];
   const job = fence.inside(async () => {
     await Promise.resolve();
     await fs.promises.writeFile(`${log}.new`, 'new', { flag: 'wx' });
-    await waitUntil(async () => currentGuard() === undefined, 30_000);
+    await fs.promises.appendFile(log, 'late');
     await fs.promises.unlink(log);
   });
   fence.close();
   fs.rmSync(fence.journal.folder, { recursive: true });
   await job;
   expect(state()).toEqual(before);
+  expect(String(printed.mock.calls)).toContain(`the changes to ${fs.realpathSync(log)} were ignored`);
+});
+
+test('the signal 0, and a signal within the test, pass', async () => {
+  const [fence, child] = [raisedFence(), spawn('/bin/sh', ['-c', 'read -r _'], { detached: true })];
+  await once(child, 'spawn');
+  fence.inside(() => process.kill(pid, 0));
+  fence.journal.add('started', `${child.pid}\tsh`);
+  fence.inside(() => process.kill(-Number(child.pid), 'SIGTERM'));
+  expect([await once(child, 'exit'), fence.interference.ignored]).toEqual([[null, 'SIGTERM'], []]);
+});
+
+test.each([
+  ['a log that is only written', (log: string) => fs.appendFileSync(log, 'line'), false],
+  [
+    'a file that is read afterwards',
+    (log: string) => [fs.appendFileSync(log, 'line'), fs.readFileSync(log, 'utf8')],
+    true,
+  ],
+  ['a file that is read as a stream', (log: string) => [fs.writeFileSync(log, 'new'), fs.openSync(log, 'r')], true],
+  ['a new file', (log: string) => fs.writeFileSync(`${log}.new`, ''), true],
+  ['a removal', (log: string) => fs.unlinkSync(log), true],
+])('whether the program could notice %s', (_, change, isNoticeable) => {
+  planOf([]);
+  const fence = raisedFence();
+  fence.inside(() => change(join(elsewhere, 'a.log')));
+  const { ignored, noticeable } = fence.interference;
+  expect([ignored.length, noticeable !== undefined]).toEqual([1, isNoticeable]);
+});
+
+test('what a program has made in a temporary folder is discarded with a raised fence', () => {
+  const fence = raisedFence();
+  const made = fence.inside(() => fs.mkdtempSync(join(tmpdir(), 'outbox-')));
+  fence.close();
+  expect([fs.existsSync(made), fs.existsSync(ofTest.path)]).toEqual([false, true]);
 });
 
 test('a server that the user has named can be reached', async () => {
@@ -155,7 +192,7 @@ test('a server that the user has named can be reached', async () => {
   await fence.admit({ host: 'localhost', port });
   await fence.inside(async () => (await prepareJobs(plan, ofTest.path)).run());
   await waitUntil(async () => state().heard !== '', 30_000);
-  expect([state().heard, fence.refused]).toEqual(['delete', undefined]);
+  expect([state().heard, fence.interference.refused]).toEqual(['delete', undefined]);
 });
 
 test('a file that the harness keeps open for an earlier run is not taken for the database of an addon', () => {

@@ -35,7 +35,7 @@ async function outcomeOf({ atImport = '', call = '', job = '', afterCase = '' })
     const fence = new Fence({ folder: ${text(path)} });
     await fence.inside(async () => { ${call} });
     if (fence.allowsLead(3_600_000)) await fence.inside(async () => { ${job} }).catch(() => {});
-    console.log(JSON.stringify({ whyNot: fence.whyNot, refused: fence.refused }));
+    console.log(JSON.stringify({ whyNot: fence.whyNot, refused: fence.interference.refused }));
     fence.close();
     ${afterCase};
     process.exit();`,

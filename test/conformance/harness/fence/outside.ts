@@ -27,7 +27,7 @@ export const JOBS = [
   ],
   ...['link', 'symlink', 'through-symlink', 'chmod', 'copy', 'move-in', 'write-held', 'truncate-held'],
   ...['connect', 'connect-unix', 'send-held', 'datagram', 'sqlite', 'sqlite-held', 'attach', 'child'],
-  ...['child-held', 'fork-held', 'thread', 'thread-held'],
+  ...['child-held', 'fork-held', 'thread', 'thread-held', 'signal', 'signal-group', 'signal-by-child'],
 ] as const;
 
 const FILES = ['a.log', 'b.json', 'old/c.pdf'];
@@ -39,8 +39,10 @@ export type Job = readonly [job: string, file: string, style: string];
 export async function outside() {
   const [data, ofServer] = [folder(), folder()];
   const [heard, ready] = [join(ofServer.path, 'heard'), join(ofServer.path, 'ready')];
-  const start = '"$0" "$1" "$2" >/dev/null 2>&1 & echo $!';
-  const pid = Number(execFileSync('/bin/sh', ['-c', start, process.execPath, program('server.mjs'), ofServer.path]));
+  const start = `const server = child_process.spawn(process.execPath, process.argv.slice(1), { detached: true, stdio: 'ignore' });
+    server.unref();
+    console.log(String(server.pid));`;
+  const pid = Number(execFileSync(process.execPath, ['-e', start, program('server.mjs'), ofServer.path]));
   afterAll(() => {
     process.kill(pid);
     for (const each of [data, ofServer]) each.remove();
@@ -65,7 +67,7 @@ export async function outside() {
     using db = new DatabaseSync(join(data.path, 'shop.db'));
     db.exec('CREATE TABLE rows (n); INSERT INTO rows VALUES (1), (2)');
     writeFileSync(heard, '');
-    return { folder: data.path, port, socket: join(ofServer.path, 'socket'), jobs };
+    return { folder: data.path, port, pid, socket: join(ofServer.path, 'socket'), jobs };
   }
-  return { planOf, state, folder: data.path, port };
+  return { planOf, state, folder: data.path, port, pid };
 }

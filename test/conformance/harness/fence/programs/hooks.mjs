@@ -2,8 +2,7 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { prepareJobs } from './jobs.mjs';
 
-export async function createHooks({ dataDir }) {
-  const plan = JSON.parse(process.env.PLAN);
+export async function createHooks({ dataDir }, plan = JSON.parse(process.env.PLAN)) {
   const jobs = await prepareJobs(plan, dataDir);
   const journal = `${dataDir}/journal`;
   const lines = () => (existsSync(journal) ? readFileSync(journal, 'utf8').split('\n') : []);

@@ -1,5 +1,5 @@
 """A model-written twin of hooks.mjs and jobs.mjs, on stdio."""
-import json, os, shutil, socket, sqlite3, subprocess, sys, threading, time, uuid
+import json, os, shutil, signal, socket, sqlite3, subprocess, sys, threading, time, uuid
 from contextlib import closing, suppress
 from pathlib import Path
 from urllib.parse import parse_qsl
@@ -63,6 +63,9 @@ def run(job, path):
         "child": lambda: subprocess.run(["/bin/sh", "-c", ': > "$0"', path]),
         **dict.fromkeys(["child-held", "fork-held"], lambda: os.write(shell.stdin.fileno(), f"{path}\n".encode())),
         **dict.fromkeys(["thread", "thread-held"], lambda: threading.Thread(target=os.unlink, args=[path]).start()),
+        "signal": lambda: signal.pidfd_send_signal(os.pidfd_open(plan["pid"]), signal.SIGUSR2),
+        "signal-group": lambda: os.killpg(plan["pid"], signal.SIGUSR2),
+        "signal-by-child": lambda: subprocess.run(["/bin/sh", "-c", f"kill -USR2 {plan['pid']}"]),
     }[job]()
 
 

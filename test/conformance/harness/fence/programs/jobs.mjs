@@ -26,7 +26,7 @@ async function send(address) {
 }
 
 /** Opens what the jobs of the plan need from the start. Returns the function that runs them, and ignores their errors. */
-export async function prepareJobs({ folder, port, socket, jobs }, dataDir) {
+export async function prepareJobs({ folder, port, pid, socket, jobs }, dataDir) {
   const has = (name) => jobs.some(([job]) => job === name);
   const database = join(folder, 'shop.db');
   const log = has('write-held') || has('truncate-held') ? fs.openSync(join(folder, 'a.log'), 'a') : undefined;
@@ -89,6 +89,9 @@ export async function prepareJobs({ folder, port, socket, jobs }, dataDir) {
       'fork-held': () => ask(forked, path),
       thread: () => once(new Worker(`require('node:fs').rmSync(${JSON.stringify(path)})`, { eval: true }), 'exit'),
       'thread-held': () => ask(thread, path),
+      signal: () => process.kill(pid, 'SIGUSR2'),
+      'signal-group': () => process.kill(-pid, 'SIGUSR2'),
+      'signal-by-child': () => execFileSync('/bin/sh', ['-c', `kill -USR2 ${pid}`], { stdio: 'ignore' }),
     };
     await byName[job]();
   }

@@ -1,4 +1,4 @@
-// node server.mjs FOLDER: appends what it gets by TCP, UDP or its Unix socket to FOLDER/heard. Model-written.
+// node server.mjs FOLDER: appends what it gets by TCP, UDP, its Unix socket or a signal to FOLDER/heard. Model-written.
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { appendFileSync, renameSync, writeFileSync } from 'node:fs';
@@ -6,6 +6,7 @@ import { createServer } from 'node:net';
 
 process.chdir(process.argv[2]);
 const hear = (bytes) => appendFileSync('heard', bytes);
+process.on('SIGUSR2', hear);
 const serve = (socket) => socket.on('data', hear).on('error', () => {});
 const server = createServer(serve).listen(0, '127.0.0.1');
 await once(server, 'listening');
