@@ -5,6 +5,7 @@
  */
 import { type AsyncHook, createHook, executionAsyncResource } from 'node:async_hooks';
 import { userFramesIn } from '../../io/thrown.ts';
+import { setImmediate } from '../../io/timers.ts';
 import { type Frame, MOST_FRAMES } from './entries.ts';
 
 /** One stack in the chain. `parent` is the link of the promise, tick or timer that was running when this one was made. */
@@ -13,11 +14,13 @@ interface Link {
   readonly stack?: string;
   readonly parent: Link | undefined;
   /** It is a socket or the like, whose callbacks serve other work than the line that has opened it. */
-  readonly isShared: boolean;
+  isShared: boolean;
 }
 
 /** The types of async resources whose callback serves only the code that has made them. */
 const FOR_ONE_TASK = new Set(['PROMISE', 'TickObject', 'Immediate', 'Timeout', 'Microtask']);
+/** Prisma runs each request in a resource of this type, and sends all requests of one moment from the tick that the first has scheduled. */
+const BATCHED_REQUEST = 'prisma-client-request';
 /** An ORM has many frames of its own above the user's. */
 const STACK_FRAMES = 60;
 const LONGEST_CHAIN = 200;
@@ -27,11 +30,16 @@ const HANDS_CONNECTION_ON = /^\s+at \S*(?:\b|_)release(?:Connection)? .*\/node_m
 export class Origins {
   private readonly links = new WeakMap<object, Link>();
   private readonly hook: AsyncHook;
+  /** The first `BATCHED_REQUEST` in this turn of the event loop. */
+  private firstOfBatch: Link | undefined;
 
   /** A stack for each promise is costly, so it is kept only while `isTraced` returns true. */
   constructor(isTraced: () => boolean) {
     const init = (_id: number, type: string, _trigger: number, resource: object): void => {
-      if (isTraced()) this.links.set(resource, this.captureLink(!FOR_ONE_TASK.has(type)));
+      if (!isTraced()) return;
+      const link = this.captureLink(!FOR_ONE_TASK.has(type));
+      this.links.set(resource, link);
+      if (type === BATCHED_REQUEST) this.addToBatch(link);
     };
     this.hook = createHook({ init }).enable();
   }
@@ -58,6 +66,19 @@ export class Origins {
 
   close(): void {
     this.hook.disable();
+  }
+
+  /** A request serves only its own line as long as no other may be in its batch. */
+  private addToBatch(link: Link): void {
+    if (this.firstOfBatch !== undefined) {
+      this.firstOfBatch.isShared = true;
+      return;
+    }
+    link.isShared = false;
+    this.firstOfBatch = link;
+    setImmediate(() => {
+      this.firstOfBatch = undefined;
+    });
   }
 
   private captureLink(isShared: boolean): Link {

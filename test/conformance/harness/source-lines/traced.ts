@@ -12,16 +12,17 @@ import { inFolder } from '../../hooks/run.ts';
 
 type Naming = 'right' | 'none' | 'wrong';
 
-function namingOf({ contents, frames: [frame] = [] }: StatementRecord): readonly (readonly [string, Naming])[] {
-  const mark = /mark-[a-z-]+/.exec(JSON.stringify(contents().pieces))?.[0];
+export const markOf = ({ contents }: StatementRecord) => /mark-[a-z-]+/.exec(JSON.stringify(contents().pieces))?.[0];
+
+function namingOf(statement: StatementRecord): readonly (readonly [string, Naming])[] {
+  const [mark, frame] = [markOf(statement), statement.frames?.[0]];
   if (mark === undefined) return [];
   if (frame === undefined) return [[mark, 'none']];
   const line = readFileSync(frame.file, 'utf8').split('\n')[frame.line - 1];
   return [[mark, line?.includes(mark) ? 'right' : 'wrong']];
 }
 
-/** Returns for each mark how its statements were named, as `right`, or as `none, right` if some of them have got no line. */
-export async function namingsIn(kind: 'postgres' | 'mysql', [program = '', ...words]: readonly string[]) {
+export async function tracedStatements(kind: 'postgres' | 'mysql', [program = '', ...words]: readonly string[]) {
   const source = copyForEachCase({ kind });
   const statements: StatementRecord[] = [];
   await inFolder(async (folder) => {
@@ -37,6 +38,14 @@ export async function namingsIn(kind: 'postgres' | 'mysql', [program = '', ...wo
     const env = log.tracing({ ...process.env, DATABASE_URL: store.url, PGSSLMODE: 'disable' });
     await promisify(execFile)(program, words, { env }).finally(() => store.close().then(() => log.close()));
   }).finally(() => source.end?.());
+  return statements;
+}
+
+export const namingsIn = async (kind: 'postgres' | 'mysql', command: readonly string[]) =>
+  namingsOf(await tracedStatements(kind, command));
+
+/** Returns for each mark how its statements were named, as `right`, or as `none, right` if some of them have got no line. */
+export function namingsOf(statements: readonly StatementRecord[]) {
   const byMark = Map.groupBy(statements.flatMap(namingOf), ([mark]) => mark);
   return Object.fromEntries(
     [...byMark].map(([mark, all]) => [mark, [...new Set(all.map(([, naming]) => naming))].sort().join(', ')]),
