@@ -6,6 +6,7 @@
 
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
+import type { Evidence } from '../../reports/check.ts';
 import {
   type Decision,
   decisionAnnotations,
@@ -41,17 +42,24 @@ export function withRepositoryPaths(run: RunRecord): RunRecord {
   const isOfRepository = run.header.code !== undefined || repositoryRoot() !== undefined;
   const here = relative(root, '');
   const folder = run.header.folder ?? (!isOfRepository && isRelativePathInside(here) ? here : '');
-  const placed = (file: string | null): string | null => {
-    if (file === null || file === '') return file;
+  const placed = (file: string): string => {
     if (!isAbsolute(file)) return join(folder, file);
     return isRelativePathInside(relative(root, file)) ? relative(root, file) : file;
   };
+  const withPlacedFiles = ({ timeline, ...evidence }: Evidence): Evidence => {
+    const codeFrame = timeline?.codeFrame && { ...timeline.codeFrame, file: placed(timeline.codeFrame.file) };
+    return {
+      ...evidence,
+      file: evidence.file && placed(evidence.file),
+      ...(timeline && { timeline: { ...timeline, ...(codeFrame && { codeFrame }) } }),
+    };
+  };
   return {
     ...run,
-    header: { ...run.header, artifact: placed(run.header.artifact) },
+    header: { ...run.header, artifact: run.header.artifact && placed(run.header.artifact) },
     checks: run.checks.map((check) => ({
       ...check,
-      shows: check.shows.map((each) => ({ ...each, file: placed(each.file) })),
+      shows: check.shows.map(withPlacedFiles),
     })),
   };
 }
