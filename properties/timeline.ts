@@ -65,7 +65,8 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
     const isReaction = origin !== undefined && nameOf(origin) !== nameOf(observation);
     const triggerNote = triggerNoteOf(observation, triggers?.get(observation.seq), { hasCause: cause !== undefined });
     /** A short printout has only the registry steps (each party's reaction to one event), the harness's notes, and messages that a draft adds. */
-    const isDetail = !steps.has(place) && !isHarnessNote(observation) && !isAddedMessage(observation);
+    const entersHold = observation.type === 'held';
+    const isDetail = !steps.has(place) && !entersHold && !isHarnessNote(observation) && !isAddedMessage(observation);
     const states = [...(newStates[place] ?? [])].flatMap(([name, state]): readonly [number, string][] =>
       partyAt(name) < 0 ? [] : [[partyAt(name), state]],
     );

@@ -139,6 +139,15 @@ function claimsSection(claims: readonly Claim[], facts: readonly RunFact[]): Sec
 const runTitle = ({ label, schedule }: Evidence): string =>
   `A run that violates ${label}, in ${countWithNoun(stepCountOf(schedule), 'step')}`;
 
+const foldedRun = (evidence: Evidence): Block => ({ kind: 'run', evidence, foldedAs: runTitle(evidence) });
+
+/** Shows the main run, and folds one run for each further property that a broken claim is about. */
+function runsSection(main: Evidence, ofClaims: readonly Check[]): Section {
+  const further = ofClaims.flatMap(({ shows }) => shows).filter(({ label }) => label !== main.label);
+  const firstOfEach = further.filter((run) => further.find(({ label }) => label === run.label) === run);
+  return { title: runTitle(main), blocks: [{ kind: 'run', evidence: main }, ...firstOfEach.map(foldedRun)] };
+}
+
 /** The steps of a run, beside what the baseline does. */
 export function runTable({ label, schedule, other }: Evidence): TableBlock {
   const beside = otherDraftColumn(schedule.length, other ?? null);
@@ -166,9 +175,7 @@ function otherRulesSection(departures: readonly Check[], open: readonly Check[])
   const rows = departures.flatMap(({ shows, required }) =>
     shows.map(({ label, rule }) => [label, rule, required ? 'yes' : 'no: it is accepted, or not claimed']),
   );
-  const runs = departures
-    .flatMap(({ shows }) => shows)
-    .map((evidence): Block => ({ kind: 'run', evidence, foldedAs: runTitle(evidence) }));
+  const runs = departures.flatMap(({ shows }) => shows).map(foldedRun);
   const lead =
     rows.length === 0
       ? 'No departure from the other rules of the text was found.'
@@ -288,7 +295,7 @@ export function comparisonReport(facts: readonly RunFact[], checks: readonly Che
     sections: [
       changeSection(facts),
       claimsSection(claims, facts),
-      ...(run === undefined ? [] : [{ title: runTitle(run), blocks: [{ kind: 'run', evidence: run } as const] }]),
+      ...(run === undefined ? [] : [runsSection(run, ofClaims)]),
       otherRulesSection(departures, open),
       passagesSection(facts),
       ...vectorsSections(facts),

@@ -73,7 +73,9 @@ function actWithoutDecision(trace: readonly Observation[]): Reason | undefined {
     case 'moved':
       return reason('composite/acted-on-added-message', { child, did, message: last.event }, events);
     case 'timer.fired':
-      return reason('composite/acted-on-timer', { child, did }, events);
+      return last.timer === 'provider'
+        ? reason('composite/expired-at-provider', { child }, events)
+        : reason('composite/acted-on-timer', { child, did }, events);
     case 'decision.received':
       return last.value === needs
         ? reason('composite/message-believed', { child, did, value: needs }, events)

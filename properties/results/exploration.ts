@@ -18,6 +18,8 @@ export interface ExploredPlace {
   readonly hasEnded?: boolean;
   /** No party can reach the decision log. */
   readonly isLogDown?: boolean;
+  /** This party has taken the last step, which has no event in the timeline, as when the coordinator only notes a report. */
+  readonly partyOfSilentStep?: string | undefined;
   readonly next: readonly NextStep[];
   readonly underway: readonly PendingInputsOfParty[];
 }

@@ -55,6 +55,9 @@ export interface PrintedStep {
   readonly statement?: { readonly sender: string; readonly place: string; readonly text: string };
 }
 
+/** The text of a statement ends with this if its store has not responded. */
+export const NO_RESPONSE_YET = 'no response yet';
+
 export const placeOf = ({ file, line }: SourceLine): string => `${file}:${line}`;
 
 /** Returns the words of a step, with the line of code that it comes from. */

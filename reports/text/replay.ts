@@ -8,6 +8,7 @@
  *   schedule. `expected` is then the first recorded stimulus or observation that differs, and `got` is the replay's.
  */
 import type { ReplayResult } from '../../properties/results/result.ts';
+import { timelineSteps } from '../../properties/results/timeline-steps.ts';
 import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
 import type { TextColours } from '../colours.ts';
 import { evidenceOfReplay } from '../evidence.ts';
@@ -63,18 +64,22 @@ function draftLine({ draft, recordedDraft }: ReplayResult): string {
 
 /**
  * `steps` and `recordedSteps` count the registry steps up to the violation, in the replay and in the failure file.
- * `steps` is null if the replay has no violation, so `schedule.length`, the number of printed steps, is only a fallback.
+ * A report prints further steps, such as faults and timers, and the line counts those too.
  */
 function endLines(result: ReplayResult, colours: TextColours): readonly string[] {
-  const { verdict, diverged, schedule, steps, recordedSteps } = result;
+  const { verdict, diverged, schedule, timeline, steps, recordedSteps } = result;
   switch (verdict) {
     case 'FIXED':
       return withHangingLabel('steps', LABEL, [
         `no violation; the recorded one took ${countWithNoun(recordedSteps, 'step')}`,
       ]);
     case 'STILL FAILS': {
-      const length = steps === null || steps === recordedSteps ? '' : `, ${formatNumber(recordedSteps)} as recorded`;
-      return withHangingLabel('steps', LABEL, [`${formatNumber(steps ?? schedule.length)}${length}`]);
+      const printed = (timeline === undefined ? schedule : timelineSteps(timeline)).length;
+      const moved =
+        steps === null || steps === recordedSteps
+          ? ''
+          : `; the violation comes ${steps < recordedSteps ? 'earlier' : 'later'} than recorded`;
+      return withHangingLabel('steps', LABEL, [`${formatNumber(printed)}${moved}`]);
     }
     case 'DIVERGED':
       return [

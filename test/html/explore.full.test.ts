@@ -138,7 +138,8 @@ test('the cards show crashes, outages, the messages that have still to arrive, a
   await take(page, /^is told.*POSTS/, 'pay');
   expect(await page.locator('h1').textContent()).toBe('No violation so far');
   await take(page, /^is told.*POSTS/, 'book');
-  await take(page, /REPORT.* of pay/);
+  await take(page, 'receives REPORT EFFECTUATED from pay', 'coordinator');
+  expect(await page.locator('.party.changed h3').allTextContents()).toEqual(['coordinator']);
   await take(page, /reports the composite/, 'coordinator');
   expect(await page.locator('h1').textContent()).toMatch(/^The transaction has ended/);
   await ended(program);
@@ -161,6 +162,58 @@ test('on a narrow screen, the card of a step keeps its place and the focus', asy
   await ended(program);
 });
 
+test('a replay names the rules, the cause and the steps that the page has shown', async () => {
+  const { program, address } = await started(['--draft', 'published']);
+  const { page } = await browser.open(address);
+  await take(page, 'Go to the violation');
+  const [title, steps] = [await page.locator('h1').textContent(), await page.locator('.view .number[role]').count()];
+  const { out } = await saveAndReplay(page);
+  expect(out).toContain(`  steps     ${steps}\n`);
+  expect(out).toMatch(new RegExp(`^> +${steps} `, 'm'));
+  expect(out).not.toMatch(/^ {2}also /m);
+  for (const rule of /\((.*)\)$/.exec(String(title))?.[1]?.split(', ') ?? ['no rule']) expect(out).toContain(rule);
+  expect(out).toContain('the authorization of pay expired at its provider');
+
+  await take(page, /^is asked to prepare/, 'book');
+  expect(await page.locator('header').textContent()).toContain('leaves out the 1 step that you have taken since');
+  await ended(program);
+});
+
+test('a crash and an outage of the log end each by itself', async () => {
+  const { program, address } = await started([]);
+  const { page } = await browser.open(address);
+  const outage = () => cardOf(page, 'coordinator').locator('.outage').allTextContents();
+  await take(page, /asks pay/, 'coordinator');
+  await take(page, /CRASHES/, 'coordinator');
+  await take(page, /no longer be reached/, 'log');
+  const place = page.url();
+  await take(page, /again/, 'log');
+  expect(await outage()).toEqual(['has crashed, and is down']);
+  expect(await page.locator('.view li:last-child line.down').count()).toBe(1);
+  await page.goto(place);
+  await take(page, /running again/, 'coordinator');
+  expect(await outage()).toEqual(['can no longer reach the log']);
+  await ended(program);
+});
+
+test('on a narrow screen, a violating step brings the heading into view, and the keyboard stays in the diagram', async () => {
+  const { program, address } = await started(['--draft', 'published']);
+  const { page } = await browser.open(address, { width: 375, height: 600 });
+  await take(page, /asks pay/, 'coordinator');
+  await take(page, /^is asked to prepare/, 'notify');
+  await take(page, /violates/, 'notify');
+  const heading = await page.locator('.violated h1').boundingBox();
+  expect(heading?.y).toSatisfy((top) => top >= 0 && top < 600);
+
+  const back = page.getByRole('button', { name: 'Go to the event that led to it' });
+  await back.focus();
+  while ((await back.count()) > 0) {
+    await page.keyboard.press('Enter');
+    expect(await page.evaluate("document.activeElement.matches('[data-go], .view')")).toBe(true);
+  }
+  await ended(program);
+});
+
 test('a wrong file leads to a page with a way back, and a fresh start is no longer called the failure', async () => {
   const { program, address } = await started(['--children', '2', '--draft', 'reference+release-on-timeout']);
   const { page } = await browser.open(address);
@@ -175,6 +228,11 @@ test('a wrong file leads to a page with a way back, and a fresh start is no long
   expect(await seriousFindings(page)).toEqual([]);
   await take(page, 'Back to the exploration');
   expect(page.url()).toBe(place);
+  await upload(written('other.json', '{"a":1}'));
+  expect(await page.locator('main').textContent()).toMatch(
+    /^\s*The file: this is no saved failure(?!.*composite-finality\/)/s,
+  );
+  await take(page, 'Back to the exploration');
 
   await upload((await saveAndReplay(page)).file);
   expect(await page.locator('header').textContent()).toContain('This is the failure');

@@ -99,4 +99,18 @@ test('a comparison draws a lost reply as lost, and defines its codes', async () 
   // The steps after folded repeats keep the numbers that they have in the diagram.
   const folded = runs.find((rows) => rows.some((row) => /^\s*\(the previous/.test(row))) ?? expect.unreachable();
   expect(Math.max(...folded.map((row) => Number.parseInt(row, 10) || 0))).toBeGreaterThan(folded.length);
+
+  const replay = String(await page.locator('code.command').first().textContent())
+    .split(' ')
+    .slice(1);
+  const replayed = [...finality([...replay, '--verbose']).out.matchAll(/^[> ] +(\d+) {2}(.*)/gm)];
+  const compared = await tables[0]?.locator('tbody td:nth-child(2)').allTextContents();
+  expect(compared?.map((step) => step.replace(/ ← .*/, ''))).toEqual(replayed.map(([, , step]) => step));
+  expect(await page.locator('.panel .states').first().textContent()).toContain('RELEASED');
+  expect(await page.locator('summary', { hasText: 'A run that violates T2' }).count()).toBe(1);
+  for (const width of [1280, 375]) {
+    const scrolls =
+      "[...document.querySelectorAll('.scroll')].filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.ariaLabel)";
+    expect(await (await pageOf('compare.ndjson', { width })).evaluate(scrolls)).toEqual([]);
+  }
 });

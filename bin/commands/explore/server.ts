@@ -141,7 +141,15 @@ export class ExplorationServer {
     const ahead = place.violated.length > 0 ? undefined : exploration.findNearestViolation(taken, budget);
     const saved = place.violated.length > 0 ? exploration.failureFileAfter(taken) : undefined;
     const replay = saved && replayCommandOf(saved);
-    const body = explorerPage(place, { of: of?.[0] ?? 0, origin, ahead, replay, assets, ...exploration.pageTexts });
+    const body = explorerPage(place, {
+      of: of?.[0] ?? 0,
+      origin,
+      ahead,
+      replay,
+      savedSteps: saved?.schedule.length,
+      assets,
+      ...exploration.pageTexts,
+    });
     return { status: 200, type: 'text/html', body };
   }
 

@@ -3,6 +3,7 @@
  *
  *     SELECT … FROM accounts WHERE name = 'account-7' → id 7, free 1000000
  */
+import { NO_RESPONSE_YET } from '../../../properties/results/timeline-steps.ts';
 import type { Column } from '../../harness/stores/values.ts';
 import type { HookFault } from './fault.ts';
 import type { OwnedStatement } from './owners.ts';
@@ -94,7 +95,7 @@ function responseText(
   style: StatementStyle,
 ): string {
   const { response, kind } = statement;
-  if (response === undefined) return statement.isOpaque ? '' : 'no response yet';
+  if (response === undefined) return statement.isOpaque ? '' : NO_RESPONSE_YET;
   const meaning = MEANINGS_OF_ERRORS[response.text];
   if (response.kind === 'error') return meaning === undefined ? response.text : `${response.text} (${meaning})`;
   if (kind === 'commit' && !hasCommitted(statement)) return 'rolled back';

@@ -20,6 +20,8 @@ export const COMPOSITE_REASONS = {
   /** The child acted on a `message` that a user's variant of the protocol has added. */
   'composite/acted-on-added-message': ['child', 'did', 'message'],
   'composite/acted-on-timer': ['child', 'did'],
+  /** The provider has ended the child's reservation by itself. */
+  'composite/expired-at-provider': ['child'],
 
   /** COMMIT was written after the handle of the whole composite had been revoked. */
   'composite/commit-after-revocation': [],

@@ -23,6 +23,8 @@ export const CHILD_ADVICE: readonly AdviceRow[] = [
     'act only on a clear COMMIT or ABORT from the log; after any other answer keep the reservation, and read the log again'),
   because('composite/acted-on-timer', '{child} {did} because a timer fired, without an answer of the log',
     'let a timer only lead to the log: read it, write ABORT if it is empty, and keep the reservation until it has answered'),
+  certain(because('composite/expired-at-provider', 'the authorization of {child} expired at its provider before the log had answered',
+    'promise only a reservation that lasts until the decision: renew it before it expires, or decide the composite before then')),
   certain(because('composite/commit-after-revocation', "COMMIT was written although the composite's handle had been revoked",
     'check that handle in one operation with the compare-and-swap; if it is not current, write ABORT')),
 ];

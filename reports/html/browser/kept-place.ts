@@ -19,7 +19,8 @@ export function keepPlaceAcrossSteps(cards: readonly HTMLElement[]): void {
       card.focus({ preventScroll: true });
       if (last.top !== null) scrollBy(0, card.getBoundingClientRect().top - last.top);
     }
-    for (const step of card.querySelectorAll('a'))
+    /** After a step that violates a property, the next page begins at its heading, which says so. */
+    for (const step of card.querySelectorAll('a:not(:has(.violated))'))
       step.addEventListener('click', () => {
         const place: Place = { party: card.ariaLabel, top: scrollY === 0 ? null : card.getBoundingClientRect().top };
         sessionStorage.setItem(KEY, JSON.stringify(place));

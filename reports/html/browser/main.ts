@@ -46,6 +46,10 @@ function openLinked(): void {
 }
 addEventListener('hashchange', openLinked);
 openLinked();
+/** A second click on the same link changes no hash. */
+addEventListener('click', ({ target }) => {
+  if (target instanceof Element && target.closest('a')?.hash === location.hash) openLinked();
+});
 
 const cards = [...document.querySelectorAll<HTMLElement>('.party')];
 if (cards.length > 0) keepPlaceAcrossSteps(cards);

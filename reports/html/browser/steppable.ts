@@ -72,6 +72,8 @@ export function makeSteppable(figure: HTMLElement, timeline: Timeline, meaningOf
       draw();
     }
     select(Number(to), true);
+    /** The button was replaced with the panel's content. */
+    (panel.querySelector<HTMLElement>('[data-go]') ?? view).focus({ preventScroll: true });
   });
 
   function choose(): void {

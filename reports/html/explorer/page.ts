@@ -26,6 +26,8 @@ export interface ExplorerPageContext {
   readonly origin: string | undefined;
   /** The command that replays the saved failure. Undefined unless something is violated. */
   readonly replay?: string | undefined;
+  /** How many of the steps the saved failure has. */
+  readonly savedSteps?: number | undefined;
   /** Undefined if something is violated already. */
   readonly ahead?: ViolationAhead | undefined;
   /** Undefined unless a user-defined protocol or system is explored. */
@@ -81,7 +83,7 @@ function headlineWithoutViolation(
 /** Never green: a schedule that has violated nothing so far proves nothing. */
 function explorerHeader(
   place: ExploredPlace,
-  { of, origin, replay, meaningOf, protocol }: ExplorerPageContext,
+  { of, origin, replay, savedSteps = Infinity, meaningOf, protocol }: ExplorerPageContext,
   searchNote: HtmlPart,
 ): Markup {
   const { subject, draft, violated, goodEnd, taken } = place;
@@ -92,7 +94,7 @@ function explorerHeader(
 <h1>${sentence}</h1>${origin !== undefined && html`<p>${origin}</p>`}${searchNote}${
     violated.length > 0 &&
     html`<ul class="verdicts">${violated.map((each) => meaningOf(each) !== undefined && html`<li><b>${each}</b> ${inlineMarkdown(meaningOf(each))}</li>`)}</ul>
-<p class="actions"><a class="button" href="${`/failure.json?of=${of}&steps=${taken.join('.')}`}" download>Save as a failure file</a>${replay !== undefined && html`<small>Put the file where you have started the explorer, and run <code class="command">${replay}</code></small>`}</p>`
+<p class="actions"><a class="button" href="${`/failure.json?of=${of}&steps=${taken.join('.')}`}" download>Save as a failure file</a>${replay !== undefined && html`<small>Put the file where you have started the explorer, and run <code class="command">${replay}</code></small>`}</p>${savedSteps < taken.length && html`<p>The file ends at the last violation, and leaves out the ${countWithNoun(taken.length - savedSteps, 'step')} that you have taken since.</p>`}`
   }
 </header>`;
 }

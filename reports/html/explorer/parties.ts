@@ -4,6 +4,7 @@
  */
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import { stateAfterEvent } from '../figure/index.ts';
+import { outageSpans } from '../figure/outages.ts';
 import { type HtmlPart, html, isolatedName, type Markup } from '../markup.ts';
 import { stepButton } from './step-button.ts';
 
@@ -46,7 +47,7 @@ export function partyCards(
     const coming = place.underway.find((each) => each.party === party)?.what ?? [];
     const pending = coming.length > 0 && html`<p class="hint">Pending: ${coming.join(', ')}</p>`;
     const buttons = buttonsWhere((owner) => owner === party);
-    return html`<div class="party${hasChanged && ' changed'}" role="group" aria-label="${party}" tabindex="-1"><h3>${isolatedName(party)}</h3>${state}${outage !== undefined && html`<p class="outage">${outage}</p>`}${pending}${buttons}</div>`;
+    return html`<div class="party${(hasChanged || party === place.partyOfSilentStep) && ' changed'}" role="group" aria-label="${party}" tabindex="-1"><h3>${isolatedName(party)}</h3>${state}${outage !== undefined && html`<p class="outage">${outage}</p>`}${pending}${buttons}</div>`;
   });
   const others = buttonsWhere((owner) => owner === undefined || !parties.includes(owner));
   const otherCard =
@@ -63,23 +64,26 @@ function partiesIn({ timeline, next }: ExploredPlace): readonly string[] {
   return [...new Set([...present.slice(0, 1), ...log, ...present, ...aboutToAct])];
 }
 
-/** Says that the party is down or cut off, until an event of the party ends that. */
-function outageOf({ timeline: { parties, events }, isLogDown }: ExploredPlace, party: string): string | undefined {
+/** Says that the party is down or cut off. */
+function outageOf({ timeline, isLogDown }: ExploredPlace, party: string): string | undefined {
   if (party === LOG && isLogDown === true) return 'cannot be reached';
-  const own = events.filter((event) => parties[event.party]?.name === party);
-  const last = own.findLast(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'restart');
-  if (last?.kind === 'crash') return 'has crashed, and is down';
-  return last?.kind === 'outage' ? last.text : undefined;
+  const open = outageSpans(timeline).filter(
+    (span) => span.to === undefined && timeline.parties[span.party]?.name === party,
+  );
+  return (
+    open.map(({ isCrash, from }) => (isCrash ? 'has crashed, and is down' : timeline.events[from]?.text)).join('; ') ||
+    undefined
+  );
 }
 
 /** A party's state now, and before the last step. */
 function statesIn(
-  { timeline }: ExploredPlace,
+  { timeline, partyOfSilentStep }: ExploredPlace,
   protocol: UserProtocolInfo | undefined,
 ): (party: string) => { readonly now: string | undefined; readonly before: string | undefined } {
   const { parties, events } = timeline;
   const lastStep = events.at(-1)?.at ?? 0;
-  const endOfStepBefore = events.findLastIndex(({ at }) => at < lastStep);
+  const endOfStepBefore = events.findLastIndex(({ at }) => at < lastStep || partyOfSilentStep !== undefined);
   const now = stateAfterEvent(timeline, events.length - 1).states;
   const before = stateAfterEvent(timeline, endOfStepBefore).states;
   return (party) => {

@@ -133,6 +133,12 @@ function exchangeSymbols({ kind, lane: other }: RowExchange, layout: Layout, lan
     return [across('reply lost', from, end), symbolAt('crash', at(end), true)];
   }
   switch (kind) {
+    case 'statement':
+      return [
+        line('arrow tip', layout, [lane, 0.36], [other, 0.36]),
+        line('reply tip', layout, [other, 0.64], [lane, 0.64]),
+        symbolAt('asked', at(other)),
+      ];
     case 'answer':
       return [across('reply tip', other, lane), symbolAt('asked', at(other))];
     case 'call':

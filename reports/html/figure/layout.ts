@@ -9,8 +9,9 @@
  */
 
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
-import { causeIfEarlier } from '../../../properties/results/timeline-steps.ts';
+import { causeIfEarlier, NO_RESPONSE_YET } from '../../../properties/results/timeline-steps.ts';
 import { logAccessSpans, replyOf } from './calls.ts';
+import { outageSpans } from './outages.ts';
 
 interface Place {
   readonly row: number;
@@ -51,8 +52,9 @@ export interface RowExchange {
    * - `no answer`: that result never comes.
    * - `reply`: the party replies to a call that came from the other lane.
    * - `lost`: the party sends a message or a reply that never arrives.
+   * - `statement`: the party sends a statement to its store, and gets the response.
    */
-  readonly kind: 'answer' | 'no answer' | 'reply' | 'lost' | 'call';
+  readonly kind: 'statement' | 'answer' | 'no answer' | 'reply' | 'lost' | 'call';
 }
 
 export interface Layout {
@@ -122,6 +124,7 @@ export function layoutOf(
     const isCall = isUnpromptedSend || timeline.parties[secondParty ?? -1]?.role === 'provider';
     if (reply !== undefined) exchanges.set(row, { lane, kind: reply.isLost ? 'lost' : 'reply' });
     else if (event.isLost === true) exchanges.set(row, { lane, kind: event.kind === 'log' ? 'no answer' : 'lost' });
+    else if (event.sender !== undefined) exchanges.set(row, { lane, kind: hasResponse(event) ? 'statement' : 'call' });
     else exchanges.set(row, { lane, kind: isCall ? 'call' : 'answer' });
   }
 
@@ -138,26 +141,16 @@ export function layoutOf(
   return { lanes, rows: shown, arrows, outages: outagesOf(timeline, shown, laneOf), bars, exchanges };
 }
 
-function outagesOf({ events }: Timeline, shown: readonly number[], laneOf: ReadonlyMap<number, number>) {
-  const open = new Map<number, { readonly from: number; readonly isCrash: boolean }>();
-  const outages: Outage[] = [];
-  const close = (party: number, to: number) => {
-    const began = open.get(party);
-    const lane = laneOf.get(party);
-    open.delete(party);
-    if (began !== undefined && lane !== undefined && began.from < to) outages.push({ lane, to, ...began });
-  };
-  let row = 0;
-  for (const [index, { kind, party }] of events.entries()) {
-    while ((shown[row] ?? Number.POSITIVE_INFINITY) < index) row++;
-    if (kind === 'crash' || kind === 'outage') {
-      close(party, row);
-      open.set(party, { from: row, isCrash: kind === 'crash' });
-    } else if (kind === 'restart') close(party, row);
-  }
-  for (const party of [...open.keys()]) close(party, shown.length);
-  return outages;
+function outagesOf(timeline: Timeline, shown: readonly number[], laneOf: ReadonlyMap<number, number>) {
+  /** Returns the first row from this event on. */
+  const rowAt = (event = Infinity): number => shown.findLastIndex((each) => each < event) + 1;
+  return outageSpans(timeline).flatMap(({ party, isCrash, ...span }): readonly Outage[] => {
+    const [lane, from, to] = [laneOf.get(party), rowAt(span.from), rowAt(span.to)];
+    return lane !== undefined && from < to ? [{ lane, from, to, isCrash }] : [];
+  });
 }
+
+const hasResponse = ({ kind, text }: TimelineEvent): boolean => kind !== 'fault' && !text.endsWith(NO_RESPONSE_YET);
 
 const isFault = ({ kind }: TimelineEvent): boolean => ['crash', 'restart', 'outage', 'fault'].includes(kind);
 

@@ -44,10 +44,23 @@ function eventWords(label: string): string {
   return spaced(event.replace(pattern, words)).replace(/:$/, '');
 }
 
-/** A timeline without charts comes from a trace or a real program, whose names for states are kept. */
+/** A child's state that was derived from observations is DROPPED, where the steps and the machines say RELEASED. */
+function withReleasedChildren(timeline: Timeline): Timeline {
+  const wordFor = (party: number, state: string): string =>
+    state === 'DROPPED' && timeline.parties[party]?.role === 'child' ? 'RELEASED' : state;
+  const events = timeline.events.map((event) =>
+    event.states === undefined
+      ? event
+      : { ...event, states: event.states.map(([party, state]) => [party, wordFor(party, state)] as const) },
+  );
+  return { ...timeline, events };
+}
+
+/** A timeline without charts comes from a trace, a comparison or a real program, whose other names for states are kept. */
 export function withReadableStateNames(timeline: Timeline): Timeline {
   const { events, charts, parting } = timeline;
-  if (charts.length === 0 || charts.some(({ role }) => ROLES_OF_USER_PROTOCOLS.includes(role))) return timeline;
+  if (charts.length === 0) return withReleasedChildren(timeline);
+  if (charts.some(({ role }) => ROLES_OF_USER_PROTOCOLS.includes(role))) return timeline;
   /** `parting.instead` is what a correct draft does at the event where this draft goes wrong. It names a state too. */
   const correctStep = parting?.instead;
   return {

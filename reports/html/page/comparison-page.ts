@@ -31,18 +31,21 @@ const CLASS_OF_VERDICT: ReadonlyMap<string, string> = new Map([
   ['undecided', 'open'],
 ]);
 
-function cellOf(text: string): Markup {
+/** More columns do not fit a narrow screen, on which each row then becomes a list of labelled cells. */
+const MOST_NARROW_COLUMNS = 3;
+
+function cellOf(text: string, heading: string): Markup {
   const cssClass = CLASS_OF_VERDICT.get(text);
-  return cssClass === undefined ? html`<td>${text}</td>` : html`<td class="verdict ${cssClass}"><b>${text}</b></td>`;
+  return html`<td data-label="${heading}"${cssClass && html` class="verdict ${cssClass}"`}>${cssClass ? html`<b>${text}</b>` : text}</td>`;
 }
 
 /** `divergesAt` is the first row in which the two drafts differ. The rows from there on get the CSS class `parted`, which highlights them. */
 function tableOf({ headings, rows }: Omit<TableBlock, 'kind'>, divergesAt = rows.length): Markup {
   const body = rows.map(
     (cells, index) =>
-      html`<tr${index >= divergesAt && { markup: ' class="parted"' }}>${cells.slice(0, headings.length).map(cellOf)}</tr>`,
+      html`<tr${index >= divergesAt && { markup: ' class="parted"' }}>${headings.map((heading, column) => cellOf(cells[column] ?? '', heading))}</tr>`,
   );
-  return html`<div class="scroll" tabindex="0" role="group" aria-label="${headings.join(', ')}"><table><thead><tr>${headings.map(
+  return html`<div class="scroll" tabindex="0" role="group" aria-label="${headings.join(', ')}"><table${headings.length > MOST_NARROW_COLUMNS && { markup: ' class="wide"' }}><thead><tr>${headings.map(
     (heading) => html`<th>${heading}</th>`,
   )}</tr></thead><tbody>${body}</tbody></table></div>`;
 }

@@ -82,12 +82,12 @@ type Line = Pick<PrintedStep, 'text' | 'from' | 'to' | 'isMarked'> & Partial<Pic
 const noteLine = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
 const folded = (lines: readonly Line[]): readonly Line[] => withRepeatedStepsCollapsed(lines, noteLine);
 
-/** Makes the events with these indexes appear as steps, even those that a schedule usually leaves out, such as alerts. */
-function withEventsShown(seqs: readonly number[], timeline: Timeline): Timeline {
+/** Makes the event with this index appear as a step, even one that a schedule usually leaves out, such as an alert. */
+function withEventShown(seq: number, timeline: Timeline): Timeline {
   const events = timeline.events.map((event) => {
     // A schedule leaves out the events that have the flag `isDetail`.
     const { isDetail: _, ...step } = event;
-    return seqs.includes(event.seq) ? step : event;
+    return event.seq === seq ? step : event;
   });
   return { ...timeline, events };
 }
@@ -110,9 +110,7 @@ export function counterexampleBesideOtherDraft(
   const firstDifference = violatingTrace.findIndex((each, index) => contentOf(each) !== contentOf(otherTrace[index]));
   const sharedEvents = firstDifference < 0 ? violatingTrace.length : firstDifference;
   const firstOwnSeq = violatingTrace[sharedEvents]?.seq ?? Number.POSITIVE_INFINITY;
-  // The observation `held` says that a child has entered HOLD.
-  const holds = violatingTrace.filter(({ type }) => type === 'held').map(({ seq }) => seq);
-  const shown = withEventsShown([firstOwnSeq, ...holds], withClientTrafficCollapsed(timeline, trace));
+  const shown = withEventShown(firstOwnSeq, withClientTrafficCollapsed(timeline, trace));
   const steps = timelineSteps(shown);
   const sharedSteps = steps.filter(({ events }) => events.every((seq) => seq < firstOwnSeq)).length;
   const leading = [...steps, ...endless.map(noteLine)];

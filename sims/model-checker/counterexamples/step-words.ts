@@ -72,14 +72,30 @@ export function stepParts(
   const accessesLog = observations.some(({ type }) => type === 'log.invoked' || type === 'log.answered');
   const words = stepInWords(observations, traceSoFar);
   if (words === undefined || words.role === 'engine')
-    return { party: partyOfAction(naming, step), lead: stepName(step, naming.nameOf), follows: '', accessesLog };
+    return {
+      party: partyOfAction(naming, step),
+      lead: arrivalAtCoordinator(naming, step) ?? stepName(step, naming.nameOf),
+      follows: '',
+      accessesLog,
+    };
   const [first = '', ...rest] = words.phrases;
   return { party: words.party, lead: rest.length > 0 ? `${first};` : first, follows: rest.join('; '), accessesLog };
 }
 
+/** "deliver REPORT{state:EFFECTUATED} to leg" becomes "receives REPORT EFFECTUATED from pay". */
+function arrivalAtCoordinator({ nameOf }: SpaceWithChildNames, { name, child }: ActionLabel): string | undefined {
+  const [, type, fields = ''] = /^deliver ([^{ ]+)(?:\{(.*)\})? to leg$/.exec(name) ?? [];
+  if (type === undefined || child === null) return undefined;
+  const values = fields
+    .split(',')
+    .map((field) => field.replace(/^[^:]*:/, ''))
+    .filter((value) => !/^(true|false|)$/.test(value));
+  return ['receives', type, ...values, 'from', nameOf(child)].join(' ');
+}
+
 /** Returns the party to which an action happens. */
 function partyOfAction({ space, nameOf }: SpaceWithChildNames, { name, child }: ActionLabel): string {
-  if (child !== null) return nameOf(child);
+  if (child !== null) return / to leg/.test(name) ? 'coordinator' : nameOf(child);
   const role = space.assembly.spontaneous.find((spontaneous) => spontaneous.name === name)?.at;
   return role === 'log' || role === 'operator' ? role : 'coordinator';
 }

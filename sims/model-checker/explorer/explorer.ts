@@ -76,6 +76,8 @@ export class Explorer {
       };
     };
     goodEnds.resetBudget(STEP_BUDGET);
+    const last = steps.at(-1);
+    const partyOfSilentStep = last?.observations.length === 0 ? stepParts(context, last, trace).party : undefined;
     return {
       subject,
       draft: system.name,
@@ -85,6 +87,7 @@ export class Explorer {
       goodEnd: hasFailed ? 'lost' : goodEndOf(goodEnds.isReachableFrom(state)),
       hasEnded: steps.length > 0 && context.space.isClosed(state),
       isLogDown: context.space.globalStateIn(state).logDown,
+      partyOfSilentStep: partyOfSilentStep && named(partyOfSilentStep),
       next: choices.after(steps).map(({ step }) => describe(step)),
       // `underway` lists what has still to reach each party.
       underway: pendingIn(context, state, steps).map(({ party, what }) => ({

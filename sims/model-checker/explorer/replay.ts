@@ -22,7 +22,7 @@ import { keyOfVector } from '../state/state-vector.ts';
 import { isTimerAction } from '../successors/action.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import type { Successor } from '../successors/successors.ts';
-import { type CheckedPath, checkPath } from './checked-path.ts';
+import { type CheckedPath, checkPath, stepIndexOf } from './checked-path.ts';
 import { StepChoices } from './choices.ts';
 import type { ExplorerInput } from './explorable.ts';
 import type { SavedPath, SavedStep } from './saved-path.ts';
@@ -118,6 +118,9 @@ interface Replayed {
   readonly mismatch?: ReplayResult['diverged'];
 }
 
+const mainViolation = (violations: CheckedPath['violations'], recorded: string) =>
+  violations.find(({ property }) => property === recorded) ?? violations[0];
+
 function runSavedPath(explorable: ExplorerInput, saved: SavedPath, recorded: Property): Replayed {
   const closure = saved.endless === true ? closureAfter(explorable, recorded, saved.schedule) : undefined;
   const [endless] = closure === undefined ? [] : closureCounterexamples(closure);
@@ -125,7 +128,14 @@ function runSavedPath(explorable: ExplorerInput, saved: SavedPath, recorded: Pro
     return { ...endless, violations: [{ property: recorded.id, traceIndex: endless.path.lastIndex }] };
 
   const { steps, diverged } = retakeSteps(explorable, saved.schedule);
-  const checked = checkPath(explorable, continuedWithoutFaults(explorable, steps), recorded.id);
+  const { path, violations } = checkPath(explorable, continuedWithoutFaults(explorable, steps), recorded.id);
+  /** The report shows the run up to its main violation, so it names none that only the further steps bring. */
+  const main = mainViolation(violations, recorded.id);
+  const lastStep = Math.max(steps.length - 1, stepIndexOf(path, main?.traceIndex ?? 0));
+  const checked = {
+    path,
+    violations: violations.filter(({ traceIndex }) => stepIndexOf(path, traceIndex) <= lastStep),
+  };
   // `replayedUnder` is null for a built-in draft, which cannot have been edited. Under the very same draft every saved step must be possible. If one
   // is not, the file does not fit, and nothing is fixed.
   const isSameDraft = saved.draft === explorable.system.name && explorable.system.replayedUnder === null;
@@ -146,7 +156,7 @@ export function replaySavedPath(
   const { system } = explorable;
   const recorded = propertyOf(system, saved.property as PropertyId);
   const { path, violations, afterwards, mismatch = null } = runSavedPath(explorable, saved, recorded);
-  const violation = violations.find(({ property }) => property === saved.property) ?? violations[0];
+  const violation = mainViolation(violations, saved.property);
   const property = violation === undefined ? recorded : propertyOf(system, violation.property);
   const failing = violation === undefined || mismatch !== null ? [] : path.trace.slice(0, violation.traceIndex + 1);
   const timeline =

@@ -42,10 +42,9 @@ export function kindOfFailure<Kind extends Pick<SystemKind, 'failureFile' | 'mig
     return refused('', 'a failure file holds one JSON object', REMEDY);
   const { format, version } = value as { readonly format?: unknown; readonly version?: unknown };
   const kind = kinds.find(({ failureFile }) => failureFile.format === format);
-  if (kind === undefined) {
-    const known = kinds.map(({ failureFile }) => `"${failureFile.format}"`).join(' or ');
-    return refused('/format', `the format is ${JSON.stringify(format)}, not ${known}`, REMEDY);
-  }
+  if (format === undefined) return refused('', 'this is no saved failure, since it has no field "format"', REMEDY);
+  if (kind === undefined)
+    return refused('/format', `the format is ${JSON.stringify(format)}, not that of a saved failure`, REMEDY);
   if (version === kind.failureFile.version || migrationOf(kind, version) !== undefined) return parsed(kind);
   return refused(
     '/version',
