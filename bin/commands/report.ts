@@ -5,25 +5,19 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import {
-  formatted,
-  formattedTogether,
-  isMerged,
-  NO_COLOURS,
-  RUN_FORMATS,
-  type RunFormat,
-} from '../../reports/index.ts';
+import { formatted, formattedTogether, NO_COLOURS, RUN_FORMATS, type RunFormat } from '../../reports/index.ts';
 import { clausesOf, clauseText, meaningOf } from '../../runs/clause-text.ts';
 import { writeAtomically } from '../../runs/files.ts';
 import { inputsOf } from '../../runs/fingerprints/asked-files.ts';
 import { isFolder } from '../../runs/fingerprints/target-files.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
+import { reportedRuns } from '../../runs/store/reported-runs.ts';
 import { type KeptRun, runsFrom } from '../../runs/store/run-file.ts';
 import { envelopePath } from '../../runs/store/run-folders.ts';
 import { withRepositoryPaths } from '../output/ci.ts';
 import { allowingGitHubCommands } from '../output/runner-log.ts';
-import { print, terminalColours } from '../output/terminal.ts';
+import { print, printToStderr, terminalColours } from '../output/terminal.ts';
 
 interface ReportOptions {
   readonly format: RunFormat;
@@ -31,8 +25,8 @@ interface ReportOptions {
   readonly verbose?: boolean;
 }
 
-/** GitHub reads these formats, and needs their paths to be relative to the repository. */
-const FORMATS_WITH_PATHS = /^(annotations|sarif)$/;
+/** A CI system reads these formats, and needs their paths to be relative to the repository. */
+const FORMATS_WITH_PATHS = /^(annotations|sarif|ctrf)$/;
 
 export function reportCommand(): Command {
   return new Command('report')
@@ -48,7 +42,8 @@ export function reportCommand(): Command {
       `
 Whatever was required and did not hold is red in every format, and so is what could not run, was not exercised or never ended.
 The exit code says only whether the report was written; the run's own verdict is its command's exit code.
-Several records, or a folder, give one report of all of them; as json that is an array.
+Several records, or a folder, give one report of all of them; as json that is an array. After a test runner, latest
+stands for all its suites. A record of older code is marked, or left out if its test has run again.
 
   text                   what does not hold, and what shows it
   html                   a page to look at: what fails, step by step, in one file that needs no network
@@ -78,13 +73,12 @@ Examples:
 function report(names: readonly string[], { format, output, verbose: isVerbose = false }: ReportOptions): void {
   const given = [...new Map(runsFrom(names).map((run) => [resolve(run.path), run])).values()];
   if (output !== undefined) refuseInputAsOutput(output, given);
-  /** A shard alone is not judged, so it would be an error beside the whole that it was merged into. */
-  const runs = given
-    .filter((run) => !isMerged(run, given))
-    .map(({ record, envelope }) => ({
-      record: FORMATS_WITH_PATHS.test(format) ? withRepositoryPaths(record) : record,
-      envelope,
-    }));
+  const { shown, superseded } = reportedRuns(given);
+  for (const path of superseded)
+    printToStderr(`${path} is outdated and left out: its test has run again on changed code`);
+  const runs = shown.map((run) =>
+    FORMATS_WITH_PATHS.test(format) ? { ...run, record: withRepositoryPaths(run.record) } : run,
+  );
   /** The formats are pure functions, so they are given the colours, the look-ups in the registry of clauses, and the assets of a page. */
   const formatHelpers = {
     paint: output === undefined ? terminalColours() : NO_COLOURS,
@@ -94,11 +88,11 @@ function report(names: readonly string[], { format, output, verbose: isVerbose =
     meaningOf,
     pageAssets,
   };
-  const [only] = names.length > 1 || names.some(isFolder) ? [] : runs;
+  const [only] = given.length > 1 || names.length > 1 || names.some(isFolder) ? [] : runs;
   const text =
     only === undefined
       ? formattedTogether(format, runs, formatHelpers)
-      : formatted(format, only.record, only.envelope, formatHelpers);
+      : formatted(format, only.record, only.envelope, { ...formatHelpers, whyOutdated: only.whyOutdated });
   if (output === undefined && format === 'annotations') allowingGitHubCommands(() => print(text));
   else if (output === undefined) print(text);
   else orThrow(output, writeAtomically(output, text.endsWith('\n') ? text : `${text}\n`));

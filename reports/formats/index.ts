@@ -34,6 +34,8 @@ export interface FormatContext {
   readonly paint: TextColours;
   /** If true, the format `text` shows every step and fact. */
   readonly isVerbose?: boolean;
+  /** The formats `text` and `html` say that the record is outdated. */
+  readonly whyOutdated?: string | undefined;
   readonly clauseText: ClauseText;
   /** The clauses that a property judges. */
   readonly clausesOf: (property: string) => readonly string[];
@@ -46,13 +48,13 @@ export function formatted(
   format: RunFormat,
   run: RunRecord,
   envelope: RunTimings | null,
-  { paint, isVerbose, clauseText, clausesOf, meaningOf, pageAssets }: FormatContext,
+  { paint, isVerbose, whyOutdated, clauseText, clausesOf, meaningOf, pageAssets }: FormatContext,
 ): string {
   switch (format) {
     case 'text':
-      return runText(run, envelope, paint, isVerbose);
+      return runText(run, envelope, paint, isVerbose, whyOutdated);
     case 'html':
-      return runPage(run, { assets: pageAssets(), meaningOf, clausesOf, envelope });
+      return runPage(run, { assets: pageAssets(), meaningOf, clausesOf, envelope, whyOutdated });
     case 'json':
       return runJson(run, envelope);
     case 'junit':

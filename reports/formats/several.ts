@@ -25,7 +25,10 @@ export function formattedTogether(
   context: FormatContext,
 ): string {
   const records = runs.map(({ record }) => record);
-  const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, context).trimEnd());
+  const each = () =>
+    runs.map(({ record, envelope, whyOutdated }) =>
+      formatted(format, record, envelope, { ...context, whyOutdated }).trimEnd(),
+    );
   switch (format) {
     case 'junit':
       return junitOfRuns(runs);
@@ -36,7 +39,7 @@ export function formattedTogether(
     case 'annotations':
       return annotations(...records);
     case 'html':
-      return runsPage(records, { ...context, assets: context.pageAssets() });
+      return runsPage(runs, { ...context, assets: context.pageAssets() });
     case 'json':
       return `[\n${each().join(',\n')}\n]\n`;
     case 'text':

@@ -8,7 +8,7 @@ import { NO_COLOURS, type TextColours } from '../colours.ts';
 import { comparisonReport } from '../comparison-report.ts';
 import { remarksOfRun } from '../run/about.ts';
 import { isWarningFact } from '../run/migrations/unnamed-warnings.ts';
-import type { RunRecord, RunTimings } from '../run/record.ts';
+import { endTimeText, type RunRecord, type RunTimings } from '../run/record.ts';
 import { shortRunCaveat } from '../run/short-run.ts';
 import { conclusionLines, type LabelledFact, terminalReport } from '../text/conclusion.ts';
 import { storedComparisonLines } from '../text/stored-comparison.ts';
@@ -19,6 +19,7 @@ export function runText(
   envelope: RunTimings | null,
   colours: TextColours = NO_COLOURS,
   isVerbose = false,
+  whyOutdated?: string,
 ): string {
   const { kind, release, artifact } = run.header;
   const checks = checksToReport(run);
@@ -35,6 +36,7 @@ export function runText(
       'Run',
       `${kind}${artifact === null ? '' : ` of ${artifact}`} (composite-finality ${release}${durationSuffix(envelope)})`,
     ],
+    ...(whyOutdated === undefined ? [] : [['Outdated', whyOutdated] as const]),
     ...run.about
       .filter((fact) => !isWarningFact(fact))
       .map(({ name, value }): LabelledFact => [name, typeof value === 'number' ? formatNumber(value) : value]),
@@ -45,5 +47,5 @@ export function runText(
 function durationSuffix(envelope: RunTimings | null): string {
   if (envelope === null) return '';
   const seconds = Math.max(0, Math.round((envelope.endedAt - envelope.startedAt) / 1000));
-  return `, ${formatNumber(seconds)} s on ${envelope.host}`;
+  return `, ${formatNumber(seconds)} s on ${envelope.host}, ${endTimeText(envelope)}`;
 }

@@ -1,6 +1,6 @@
 /**
  * Decides when a failure still counts for the CI gate, although its run was set aside or a retry has passed. Otherwise a team could hide a
- * flaky failure by running the job again, or a real one by editing an unrelated file. `decision.ts` calls both exported functions.
+ * flaky failure by running the job again, or a real one by editing an unrelated file.
  */
 
 import { isOfSameCode } from '../run/index.ts';
@@ -49,6 +49,12 @@ export function reasonsForRunSetAside({ run, standing }: DisqualifiedRun, gate: 
       return failures;
   }
 }
+
+/** Whether one of these runs has repeated the test of an outdated run on changed code, so that the old result says nothing any more. */
+export const isSuperseded = (run: InspectedRun, current: readonly InspectedRun[]): boolean =>
+  current.some(
+    (later) => later.record.end !== null && repeatsTest(run.record, later.record) && !isRetryOnSameCode(run, later),
+  );
 
 function unexcusedFailures(run: InspectedRun, about: string, excuses: DatedBaseline): readonly GateReason[] {
   const { end } = run.record;

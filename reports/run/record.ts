@@ -109,12 +109,20 @@ export interface RunTimings {
   readonly runtime: string;
   /** Duration of each case in ms, by name. Absent if nothing was measured. */
   readonly durations?: Readonly<Record<string, number>> | undefined;
+  /** It is equal for the suites of one run of a test runner, and absent for a command. */
+  readonly testRun?: string | undefined;
 }
+
+/** Returns when the run has ended, as `2027-01-31 14:05 UTC`. */
+export const endTimeText = ({ endedAt }: RunTimings): string =>
+  `${Temporal.Instant.fromEpochMilliseconds(endedAt).toString().slice(0, 16).replace('T', ' ')} UTC`;
 
 export interface RecordWithTimings {
   readonly record: RunRecord;
   /** Null where the record came without one. */
   readonly envelope: RunTimings | null;
+  /** Says which files have changed since the run, if the caller has found any. */
+  readonly whyOutdated?: string | undefined;
 }
 
 /** What tells a run from the others in a report of several. */

@@ -10,7 +10,7 @@
  * The *envelope* is a file beside the record, with the times and the host of the run.
  */
 
-import { existsSync, lstatSync } from 'node:fs';
+import { existsSync, lstatSync, rmSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { wallTime } from '../../conformance/io/clock.ts';
 import { checksOf } from '../../reports/checks.ts';
@@ -52,6 +52,7 @@ import { RecordFile } from './record-file.ts';
 import { type KilledRun, prepareResume } from './resume.ts';
 import { envelopePath } from './run-folders.ts';
 import { handOverPlaceholder, setGateEffect } from './started-command.ts';
+import { idOfTestRun } from './test-run.ts';
 
 export interface RunPlace {
   /** Where the record goes; absent: under `.finality/runs`, named after what was asked. */
@@ -81,6 +82,8 @@ export class OpenRun implements WorkJournal {
   private readonly chain: UnitDigestChain;
   /** The complete record, once it is on disk. */
   private complete: RunRecord | undefined;
+  /** Is set for a suite in a test runner. */
+  private testRun: string | undefined;
   private readonly gating = new Gating();
 
   /** `mergedUnits`: the work of shards that this run only merges. The header then keeps the state of their code. */
@@ -143,12 +146,19 @@ export class OpenRun implements WorkJournal {
   }
 
   /**
-   * Marks the record as interrupted and stops appending, for a run that cannot know whether it will reach `end`. If it
+   * Marks the record as interrupted and stops appending, for a suite in a test runner, which cannot know whether it will reach `end`. If it
    * does not, the record counts as missing, and a later complete run removes it.
    */
   markInterruptedUntilEnd(): void {
     this.file.append(() => INTERRUPTED_LINE);
     this.close();
+    this.testRun = idOfTestRun();
+    this.writeEnvelope();
+  }
+
+  private writeEnvelope(): void {
+    const { path } = this.file;
+    if (this.isWritten && !isDeviceOrPipe(path)) writeAtomically(envelopePath(path), envelopeJson(this.envelope));
   }
 
   /** Puts what has been checked so far into the record of a run that has called `markInterruptedUntilEnd`. The record still has no end. */
@@ -157,6 +167,7 @@ export class OpenRun implements WorkJournal {
     if (file.path === '' || isDeviceOrPipe(file.path)) return;
     const lines = runLines({ header, units: [], about: factsOfReport(report), checks: checksOf(report), end: null });
     file.replace(`${[...lines, INTERRUPTED_LINE].join('\n')}\n`);
+    this.writeEnvelope();
   }
 
   /** The result of a unit that need not be done again, or undefined. */
@@ -222,9 +233,10 @@ export class OpenRun implements WorkJournal {
     }
     const isRegularFile = lstatSync(file.path).isFile();
     if (!isRegularFile) return;
+    rmSync(envelopePath(file.path), { force: true });
     if (!file.isChosen) file.path = renameCompleteRecord(file.path, { ...record, header: this.header }, text);
     this.gating.ended(this.written);
-    writeAtomically(envelopePath(file.path), envelopeJson(this.envelope));
+    this.writeEnvelope();
   }
 
   /** Notes for the envelope how long one case has taken, in real ms. */
@@ -233,8 +245,15 @@ export class OpenRun implements WorkJournal {
   }
 
   get envelope(): RunTimings {
-    const { startedAt, durations } = this;
+    const { startedAt, durations, testRun } = this;
     const known = Object.keys(durations).length === 0 ? {} : { durations };
-    return { startedAt, endedAt: wallTime(), host: hostname(), runtime: process.version, ...known };
+    return {
+      startedAt,
+      endedAt: wallTime(),
+      host: hostname(),
+      runtime: process.version,
+      ...known,
+      ...(testRun && { testRun }),
+    };
   }
 }

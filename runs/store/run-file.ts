@@ -5,6 +5,7 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { fieldsOf } from '../../conformance/io/fields.ts';
 import { isGzip, utf8Of } from '../../model/files/encoding.ts';
 import { type JsonLine, JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
@@ -17,6 +18,8 @@ import { envelopePath, RECORD_EXTENSION, RUNS_FOLDER, storedRecordPaths } from '
 
 /** Matches the file of a record, also one that `--events` has named. It does not match the file of a trace. */
 const RECORD = /(?<!\.trace)\.ndjson(?:\.gz)?$/;
+
+const ONLY_IF_STORED = 'A suite in a test runner leaves a record only with the option store: true';
 
 export interface KeptRun extends RecordWithTimings {
   readonly path: string;
@@ -31,6 +34,21 @@ export function runFrom(name: string): KeptRun {
   return { path: path.value, record: read.value, envelope: envelopeOf(path.value) };
 }
 
+/** Returns the record that was written last, and those of the other suites of its test run. In watch mode a suite runs often, and only its last record counts. */
+function latestRuns(): readonly KeptRun[] {
+  const latest = runFrom('latest');
+  const testRun = latest.envelope?.testRun;
+  if (testRun === undefined) return [latest];
+  const runs = storedRecordPaths()
+    .filter((path) => envelopeOf(path)?.testRun === testRun)
+    .map(runFrom);
+  const suiteOf = ({ record: { header } }: KeptRun): string => {
+    const { role, target, testSuite, suiteId } = fieldsOf(header.plan);
+    return JSON.stringify([role, target, testSuite ?? suiteId]);
+  };
+  return [...new Map(runs.map((run) => [suiteOf(run), run])).values()];
+}
+
 /** A folder stands for all records in it and below, as artifacts of several jobs are unpacked. */
 export function runsFrom(names: readonly string[]): readonly KeptRun[] {
   return names
@@ -40,10 +58,10 @@ export function runsFrom(names: readonly string[]): readonly KeptRun[] {
       const files = isFolder(name) ? readdirSync(name, { recursive: true, encoding: 'utf8' }) : [];
       const records = files.filter((file) => RECORD.test(file));
       if (records.length > 0) return records.toSorted().map((file) => join(name, file));
-      const remedy = 'run a test first. In a pipeline, see whether its step was skipped, or ran in another folder';
+      const remedy = `run a test first. ${ONLY_IF_STORED}. In a pipeline, see whether its step was skipped, or ran in another folder`;
       return refuse(name, [{ pointer: '', reason: 'no record of a run lies in this folder', remedy }]);
     })
-    .map(runFrom);
+    .flatMap((name) => (name === 'latest' ? latestRuns() : runFrom(name)));
 }
 
 function refuse(name: string, problems: readonly InputProblem[]): never {
@@ -54,7 +72,11 @@ function runPath(name: string): Parsed<string> {
   if (name === 'latest') {
     const newest = storedRecordPaths().at(-1);
     return newest === undefined
-      ? refused('', `there is no run in ${RUNS_FOLDER}`, 'run something first, or give the path of an events file')
+      ? refused(
+          '',
+          `there is no run in ${RUNS_FOLDER}`,
+          `run something first, or give the path of an events file. ${ONLY_IF_STORED}`,
+        )
       : { ok: true, value: newest };
   }
   const kept = join(RUNS_FOLDER, `${name}${RECORD_EXTENSION}`);

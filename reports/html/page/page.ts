@@ -10,7 +10,7 @@ import { causesOf } from '../../explanation/index.ts';
 import { checksToReport, unpassedChecksByCause } from '../../formats/judged-checks.ts';
 import { rulesNamedByRemarks } from '../../remarks.ts';
 import { remarksOfRun } from '../../run/about.ts';
-import type { RunRecord, RunTimings } from '../../run/record.ts';
+import type { RecordWithTimings, RunRecord, RunTimings } from '../../run/record.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import { type HtmlPart, html } from '../markup.ts';
 import { causeSection } from './cause-section.ts';
@@ -27,24 +27,25 @@ import { warningsSection } from './warnings-section.ts';
 
 export interface RunPageContext extends DraftTexts {
   readonly assets: PageAssets;
-  /** The times of the run, of which the page shows only the durations. */
   readonly envelope?: RunTimings | null;
+  readonly whyOutdated?: string | undefined;
 }
 
-/** Says nothing about when and where it ran. Equal records give pages that differ only in their durations. */
+/** Equal records give pages that differ only in their times. */
 export const runPage = (run: RunRecord, context: RunPageContext): string => pageOf(run, undefined, context);
 
 /** One page for several runs, such as those of all services of a repository. */
-export function runsPage(records: readonly RunRecord[], context: RunPageContext): string {
-  const [only] = records.length === 1 ? records : [];
-  if (only !== undefined) return runPage(only, context);
-  const runs = namedRuns(records);
+export function runsPage(given: readonly RecordWithTimings[], context: RunPageContext): string {
+  const [only] = given.length === 1 ? given : [];
+  if (only !== undefined)
+    return runPage(only.record, { ...context, envelope: only.envelope, whyOutdated: only.whyOutdated });
+  const runs = namedRuns(given);
   return pageOf(mergedRecordOf(runs), runs, context);
 }
 
 /** If `run` is the merged record of several runs, `several` has those runs. */
 function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, context: RunPageContext): string {
-  const { assets, meaningOf, clausesOf, envelope } = context;
+  const { assets, meaningOf, clausesOf, envelope = null, whyOutdated } = context;
   const checks = checksToReport(run);
   const comparison = comparisonReport(run.about, checks);
   if (comparison !== undefined) return comparisonPage(run, comparison, assets, meaningOf);
@@ -74,14 +75,15 @@ ${sections}
 ${warnings}
 ${checksSection(checks, { causes, meaningOf, runs: runsOf(run), durations })}
 `;
-  const body = html`${pageHeader(run, checks, causes, meaningOf, envelope ? envelope.endedAt - envelope.startedAt : undefined)}
+  const body = html`${pageHeader(run, checks, causes, meaningOf, { envelope, whyOutdated, several })}
 <main>
 ${main}
 ${idGlossarySection(main, meaningOf)}
 ${clausesSection(checks, causes, { meaningOf, clausesOf }, rulesNamedByRemarks(remarksOfRun(run)))}
 ${several === undefined ? factsSection(run) : factsSectionOfRuns(several)}
 </main>`;
-  const title = `${conclusionOf(checks)}: ${run.header.kind}${run.header.artifact === null ? '' : ` of ${run.header.artifact}`}`;
+  const { kind, artifact } = run.header;
+  const title = `${conclusionOf(checks)}: ${[several ? [] : kind, artifact ?? []].flat().join(' of ')}`;
   return htmlDocument({ title, body, timelines: shown.map((each) => drawnTimeline(each) ?? null), meaningOf }, assets);
 }
 

@@ -6,13 +6,10 @@ import { countWithNoun } from '../../characters.ts';
 import { conclusionOf } from '../../checks.ts';
 import { checksToReport } from '../../formats/judged-checks.ts';
 import { remarksOfRun } from '../../run/about.ts';
-import { type RunRecord, runLabelOf } from '../../run/record.ts';
+import { type RecordWithTimings, type RunRecord, runLabelOf } from '../../run/record.ts';
 import { isShortRun, shortRunCaveat } from '../../run/short-run.ts';
 
-export interface NamedRun {
-  readonly name: string;
-  readonly record: RunRecord;
-}
+export type NamedRun = RecordWithTimings & { readonly name: string };
 
 /** Several services may have the same target, such as `hooks.ts`, and differ only in their suite of a test runner. */
 function nameOf(record: RunRecord): string {
@@ -22,12 +19,12 @@ function nameOf(record: RunRecord): string {
 }
 
 /** Gives each run a name that no other run has. */
-export function namedRuns(records: readonly RunRecord[]): readonly NamedRun[] {
-  const names = records.map(nameOf);
-  return records.map((record, index) => {
-    const name = nameOf(record);
+export function namedRuns(runs: readonly RecordWithTimings[]): readonly NamedRun[] {
+  const names = runs.map(({ record }) => nameOf(record));
+  return runs.map((run, index) => {
+    const name = nameOf(run.record);
     const isUnique = names.indexOf(name) === names.lastIndexOf(name);
-    return { name: isUnique ? name : `${name}, run ${index + 1}`, record };
+    return { ...run, name: isUnique ? name : `${name}, run ${index + 1}` };
   });
 }
 

@@ -59,7 +59,7 @@ describe.each([
   test('text, markdown, the page and the annotations say that it is violated', () => {
     expect(together('text')).toMatch(/\nviolated: 2 of 3 runs held$/);
     expect(together('markdown')).toMatch(/^## composite-finality violated: 2 of 3 runs held\n/);
-    expect(together('html')).toMatch(/<title>violated: .* of 3 runs/);
+    expect(together('html')).toMatch(/<title>violated: 3 runs</);
     expect(readCommands(together('annotations'))).toEqual(readCommands(formatted('annotations', red, null, MEANS)));
   });
 });
