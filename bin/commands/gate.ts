@@ -20,6 +20,7 @@ import {
   updatedBaseline,
 } from '../../reports/index.ts';
 import { placedChecksOf, splitByPlace } from '../../reports/policy/baseline.ts';
+import { isSuperseded } from '../../reports/policy/earlier-failures.ts';
 import { withBugsOfRuns } from '../../reports/policy/known-bugs.ts';
 import type { Policy } from '../../reports/policy/policy.ts';
 import { droppedDemands, gapsOfPolicy } from '../../reports/policy/policy-gaps.ts';
@@ -132,7 +133,12 @@ async function gate(given: GivenRuns, options: GateOptions): Promise<number> {
 
 async function writePolicyOf(runs: readonly InspectedRun[], path: string, dryRun: boolean): Promise<void> {
   /** A record of the kind `command` is the placeholder of a command that ended before it began a run. */
-  const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
+  const tests = runs.filter(({ record: { header } }) => header.kind !== 'command');
+  /** A run that has stopped at a failure keeps its record, also once the repaired code has passed. */
+  const current = tests.filter((run) => standingOf(run, run.record.header.job).kind !== 'outdated');
+  const judging = tests.filter(
+    (run) => run.record.end !== null || current.includes(run) || !isSuperseded(run, current),
+  );
   if (judging.length === 0)
     throw badInput(
       'these records are of commands that were refused before they judged anything, so no policy can be made from them',

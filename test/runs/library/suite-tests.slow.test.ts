@@ -193,7 +193,23 @@ test('a retry does not hide a failure at which the runner has stopped, and nor d
   await shown(cards(), { cases: ['hooks-plain'], ...STORED });
   expect(judged().out.replace(/\s+/g, ' ')).toContain('It did not pass, and that stands');
   await shown(cards(), { ...FEW, ...STORED });
-  expect(judged().code).toBe(0);
+  expect([judged().code, gate('--write-policy', 'policy.json').code]).toEqual([0, 0]);
+});
+
+test('a run that is interrupted after a failure has that failure in its record', async () => {
+  await shown(cards(), { ...FEW, ...STORED });
+  gate('--write-policy', 'policy.json');
+  const stop = new AbortController();
+  const onProgress = (line: string) => line.includes('hooks-overtaking-restart') && stop.abort();
+  const run = await runConformance('hooks', cards(leavesNoMark), {
+    ...FEW,
+    ...STORED,
+    jobs: 1,
+    signal: stop.signal,
+    onProgress,
+  });
+  expect(run).toMatchObject({ interrupted: true });
+  expect(judged()).toMatchObject({ code: 1, out: expect.stringMatching(/hooks-overtaking is violated.*has no end/s) });
 });
 
 test('a whole run replaces a stopped one that has the same failures', async () => {
