@@ -67,6 +67,9 @@ interface BegunSuite {
 /** Only the running target shows which cases its short run has, and the tests are registered before that. */
 const NOT_IN_SHORT_RUN: Verdict = { is: 'skipped', text: 'the short run of this target leaves the case out' };
 
+/** These remarks say what has happened to the user's data, so they are printed in full, also after a failure. */
+const ABOUT_DATA: readonly string[] = ['changes-ignored', 'future-in-store'];
+
 const FAKE_TIMERS =
   'Fake timers are on. The harness keeps real ones, but the timers of your own code do not fire. If it waits for one, use vi.useFakeTimers({ shouldAdvanceTime: true }). In Jest, that option is advanceTimers.';
 
@@ -183,18 +186,23 @@ export class SuiteTests {
     if (!this.hasVerdict) throw testFailure(`nothing was judged: see the test ${this.tests[0]?.id}`);
     const ruling = this.hasThrown ? NO_GATE_EFFECT : this.ruling();
     if (ruling.kind === 'refused') throw testFailure(ruling.why);
-    if (this.begun === undefined || verdicts.some(({ is }) => is === 'failed')) return undefined;
+    if (this.begun === undefined) return undefined;
     const { run, suite } = this.begun;
     const result = run.resultForReport(suite.result(run.shown));
     const remarks = remarksOf({ kind: 'conformance', result });
-    const textsOfKind = (kind: Remark['kind']) => textsOf(remarks.filter((each) => each.kind === kind));
+    const { ofData = [], others = [] } = Object.groupBy(remarks, ({ id }) =>
+      ABOUT_DATA.includes(id) ? 'ofData' : 'others',
+    );
+    const dataLines = textsOf(ofData).map((text) => sanitizedLine(`Note: ${text}.`));
+    if (verdicts.some(({ is }) => is === 'failed')) return dataLines.join('\n') || undefined;
+    const textsOfKind = (kind: Remark['kind']) => textsOf(others.filter((each) => each.kind === kind));
     const allGaps = [...gapsWithoutWarning(result.unseen, remarks), ...textsOfKind('not tested')];
     /** The first gap of a short run says that it is one, which each suite must say for itself. */
     const ownGaps = result.isShortRun === true ? allGaps.slice(0, 1) : [];
     const gaps = [...ownGaps, ...withoutGapsAlreadyPrinted(allGaps.slice(ownGaps.length), title, place)];
     const lines = [...gaps.map((gap) => `Not tested: ${gap}.`), ...textsOfKind('note').map((text) => `Note: ${text}.`)];
     const all = lines.map((line) => withOptionNames(sanitizedLine(line)));
-    return (this.options.verbose === true ? all : withinWordLimit(all)).join('\n') || undefined;
+    return [...(this.options.verbose === true ? all : withinWordLimit(all)), ...dataLines].join('\n') || undefined;
   }
 
   private ruling(ofTest?: readonly Check[]): GateEffectOnExitCode {

@@ -22,6 +22,7 @@ const WHY =
 const functionsWithFuture = new Set<string>();
 /** For each function, the async id that Node had reached at its first case. Older timers have lower ids. */
 const idsAtFirstCase = new Map<string, number>();
+let latestIdAtFirstCase = 0;
 
 export const hasSeenFuture = (source: string | undefined): boolean =>
   source !== undefined && functionsWithFuture.has(source);
@@ -62,16 +63,18 @@ export function shareWithLastingFence(journal: FenceJournal): void {
     for (const value of journal.all(kind)) lasting.guard?.journal.add(kind, value);
 }
 
+/** Node calls this before each callback, with the async id of the callback's timer, socket or request. */
 function fenceIfOlderTimer(id: number): void {
-  const isOlderThan = ([, firstId]: readonly [string, number]): boolean => id < firstId;
-  if (!idsAtFirstCase.entries().some(isOlderThan) || executionAsyncResource().constructor?.name !== 'Timeout') return;
+  if (id >= latestIdAtFirstCase || executionAsyncResource().constructor?.name !== 'Timeout') return;
   const mayKnowFuture = (): boolean =>
-    idsAtFirstCase.entries().some((each) => isOlderThan(each) && hasSeenFuture(each[0]));
+    functionsWithFuture.values().some((source) => id < (idsAtFirstCase.get(source) ?? 0));
   enterUnlessFenced(() => (mayKnowFuture() ? lasting.guard : undefined));
 }
 
 /** Call this before a function's first case. The timers that run by then, and all that they start, are fenced once the function has seen the future. */
 export function watchOlderTimers(source: string): void {
+  if (idsAtFirstCase.has(source)) return;
   if (idsAtFirstCase.size === 0) createHook({ before: fenceIfOlderTimer, trackPromises: false }).enable();
-  idsAtFirstCase.getOrInsertComputed(source, () => new AsyncResource('first case').asyncId());
+  latestIdAtFirstCase = new AsyncResource('first case').asyncId();
+  idsAtFirstCase.set(source, latestIdAtFirstCase);
 }

@@ -121,6 +121,30 @@ test('the one test of a group is skipped if no case applies, passes if one does,
   ]);
 });
 
+test('the long skip is the last case, and each change that the fence has ignored is printed', async () => {
+  const log = project.written('calls.log', '');
+  const logging: CreateHooks = async (setting) => {
+    const hooks = await wallet()(setting);
+    return {
+      ...hooks,
+      post(fields) {
+        writeFileSync(log, 'post');
+        return hooks.post(fields);
+      },
+    };
+  };
+  const { failed, notes } = await shown(logging, { ledger, cases: ['hooks-plain', 'hooks-time', 'hooks-many-orders'] });
+  expect([failed, notes.join().match(/calls\.log were ignored/g)?.length]).toEqual([[], 1]);
+  const names: string[] = [];
+  describeConformance('hooks', logging, { ledger, describe: (_, body) => body(), it: (name) => names.push(name) });
+  expect(names.slice(-4).map((name) => name.split(':')[0])).toEqual([
+    'random schedules',
+    'hooks-time',
+    'hooks-slow-call',
+    'some case applies',
+  ]);
+});
+
 test('a suite only counts the gaps that another suite of its test file has printed', async () => {
   const gapsOf = async (name: string, file: string) =>
     (
