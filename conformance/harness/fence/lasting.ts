@@ -11,6 +11,7 @@
 import { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
 import { folderUntilExit } from '../../io/launch/janitor.ts';
 import { realProcess } from '../../io/real-process.ts';
+import { isOwnTimer } from '../../io/timers.ts';
 import { enterUnlessFenced, FenceGuard, lasting, outsideFence } from './javascript/guard.ts';
 import type { FenceJournal } from './journal.ts';
 import { newJournal } from './new-journal.ts';
@@ -65,7 +66,9 @@ export function shareWithLastingFence(journal: FenceJournal): void {
 
 /** Node calls this before each callback, with the async id of the callback's timer, socket or request. */
 function fenceIfOlderTimer(id: number): void {
-  if (id >= latestIdAtFirstCase || executionAsyncResource().constructor?.name !== 'Timeout') return;
+  if (id >= latestIdAtFirstCase) return;
+  const resource = executionAsyncResource();
+  if (resource.constructor?.name !== 'Timeout' || isOwnTimer(resource)) return;
   const mayKnowFuture = (): boolean =>
     functionsWithFuture.values().some((source) => id < (idsAtFirstCase.get(source) ?? 0));
   enterUnlessFenced(() => (mayKnowFuture() ? lasting.guard : undefined));

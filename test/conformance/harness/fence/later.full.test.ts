@@ -158,6 +158,22 @@ describe('after a long skip', () => {
     expect(output).toMatch(/Schedules 2 runs.*exit 0 times: now,ahead end/);
   });
 
+  test('the older timers of the user are fenced, and those of the harness are not', async () => {
+    const timers = text(import.meta.resolve('../../../../conformance/io/timers.ts'));
+    const code = `const [{ writeFileSync }, ofHarness] = [await import('node:fs'), await import(${timers})];
+      let hasEnded = false;
+      setInterval(() => hasEnded && writeFileSync(${text(join(elsewhere, 'of-user'))}, ''), 50);
+      ofHarness.setInterval(() => hasEnded && writeFileSync(${text(join(elsewhere, 'of-harness'))}, ''), 50);
+      await suite(createHooks, ['hooks-time']);
+      hasEnded = true`;
+    const output = await asUsersTest(code, { ...planOf([]), memory: 'module' });
+    expect(
+      readdirSync(elsewhere).filter((name) => name.startsWith('of-')),
+      output,
+    ).toEqual(['of-harness']);
+    expect(output).toContain('of-user were ignored');
+  });
+
   test("log4js loses no file when the user's next test logs a line, and that test loses no write in silence", async () => {
     const packages = installed('log4js-6.9.1', ['log4js@6.9.1']);
     planOf([]);
