@@ -14,6 +14,8 @@ export interface Theorem {
   readonly coordinator?: 'dishonest';
   /** The claim forbids a step that may lead to damage, so a run that violates the claim need not show any damage. */
   readonly isPrecaution?: true;
+  /** The draft's file defines the claim, whose name is then the id of its property. */
+  readonly isOwn?: true;
 }
 
 export const COMPOSITE_THEOREMS = {

@@ -12,8 +12,16 @@ const MOST_NAMED = 2;
 /** Returns the caveat for a proof of a draft with edited transitions that never ran, or undefined if there are none. */
 export function untakenTransitionsCaveat(transitions: readonly string[] = []): string | undefined {
   if (transitions.length === 0) return undefined;
+  return `but this says nothing about what never ran: ${someOf(transitions)}`;
+}
+
+/** For an answer under whose faults these transitions are not taken, although other checks take them. */
+export const notRunThereCaveat = (transitions: readonly string[]): string | undefined =>
+  transitions.length === 0 ? undefined : `the change did not run there: ${someOf(transitions)}`;
+
+function someOf(transitions: readonly string[]): string {
   const more = transitions.length > MOST_NAMED ? ` and ${transitions.length - MOST_NAMED} more` : '';
-  return `but this says nothing about what never ran: ${transitions.slice(0, MOST_NAMED).join(', ')}${more}`;
+  return `${transitions.slice(0, MOST_NAMED).join(', ')}${more}`;
 }
 
 export function proofChecks({ draft, subject, properties, failures, unreached }: ProofResult): readonly Check[] {

@@ -71,6 +71,11 @@ export interface Simulation {
    */
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   run(choices: Choices): RunOutcome;
+  /**
+   * Makes a run that ends at the first violation of the property with this index, or after so many events. Shrinking uses this method if a run can go
+   * on for long after its violation.
+   */
+  runUntilViolated?(choices: Choices, property: number, mostEvents: number): RunOutcome;
   /** The current state of each party. A scenario may run several copies of the act, and `act` is the index of one. */
   partyStates(act: number): readonly PartyState[];
 }
@@ -118,6 +123,8 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   simulation(act: Act, scenario: Scenario): Simulation;
   /** The recorded observations before the index `end`. */
   trace(recorder: Recorder, act: Act, end?: number): readonly Observation[];
+  /** The most replays that shrinking one run may make, if a replay is slow. */
+  readonly shrinkBudget?: number;
   /** Simpler acts and scenarios, on which shrinking tries the choices of a failing run. */
   simpler(act: Act, scenario: Scenario): readonly (readonly [Act, Scenario])[];
   /** How large a run is, most important first; the first number is that of the children. Smaller is better. */
@@ -129,7 +136,10 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
    * Finds the observation after which a failing run could not end well any more. `trace` is what was observed of the
    * failed act, up to the violation. The method is absent if the system cannot be explored state by state.
    */
-  noReturn?(run: { readonly act: Act; readonly scenario: Scenario }, trace: readonly Observation[]): PointOfNoReturn;
+  noReturn?(
+    run: { readonly act: Act; readonly scenario: Scenario },
+    trace: readonly Observation[],
+  ): PointOfNoReturn | undefined;
   /**
    * The drafts that this one changes, the most similar one first. What one of them does in a failing schedule shows what
    * would be right. Absent if there is no other draft to compare with.

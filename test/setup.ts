@@ -13,3 +13,6 @@ delete process.env.PYTHONDONTWRITEBYTECODE;
 /** Tests have repositories of their own, and must not leave their failures to each other's gates. */
 delete process.env.GITHUB_WORKSPACE;
 delete process.env.CI_PROJECT_DIR;
+
+/** `finality compare` would wrap its report for a mail, and the tests look for whole lines. */
+process.env.COLUMNS = '10000';

@@ -4,6 +4,7 @@
  */
 
 import { Command } from 'commander';
+import type { TextColours } from '../../reports/index.ts';
 import { compare } from '../../runs/library/compare.ts';
 import { type CompareOptions, MAX_STATES } from '../../runs/library/compare-options.ts';
 import {
@@ -16,7 +17,16 @@ import {
 } from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';
 import { runAndPrintOutcome } from '../output/conclude.ts';
-import { print, printToStderr } from '../output/terminal.ts';
+import { print, printToStderr, terminalColours } from '../output/terminal.ts';
+
+/** The usual width of a plain-text mail. */
+const MAIL_COLUMNS = 72;
+
+/** An author pastes the report into a mail. So output that goes to no terminal is wrapped too, at `COLUMNS` if that is set. */
+const coloursForMail = (): TextColours => ({
+  ...terminalColours(),
+  columns: process.stdout.columns ?? (Number(process.env.COLUMNS) || MAIL_COLUMNS),
+});
 
 export function compareCommand(): Command {
   const command = new Command('compare')
@@ -61,7 +71,8 @@ export function compareCommand(): Command {
     .addHelpText(
       'after',
       `
-The report begins with the change, and a line for each claim: proved, proof lost, broken, or undecided.
+The report begins with the change, and a line for each claim: proved, passed, proof lost, broken, or undecided.
+The properties of B's own file are claims too. Into a file or a pipe, the text wraps at 72 columns, or at COLUMNS.
 Each is printed when it is known, and Ctrl-C keeps it. One run follows for a broken claim, beside what A does with it.
 A change of reference that keeps Theorem 1 and NoSplit gets a line on the repairs of the Internet-Draft that those need.
 Then both drafts are model-checked in all other rules, and each rule that B departs from gets a line.
@@ -94,7 +105,7 @@ Examples:
         else if (part === 'answer') printToStderr(text);
       };
       await runAndPrintOutcome(options, (own) =>
-        compare(a, b, { ...options, ...own, onText, onShortSearches: tuneForShortSearches }),
+        compare(a, b, { ...options, ...own, paint: coloursForMail(), onText, onShortSearches: tuneForShortSearches }),
       );
     });
 }

@@ -112,7 +112,9 @@ function faultsOfEvents(draft: Draft, { machine: name, trigger, rows }: Handler)
     const ending = ` ${eventKey(event)}`;
     return rows === undefined ? handlerMatchesEvent(trigger, event.type) : rows.some((row) => row.endsWith(ending));
   });
-  return [...new Set(events.map((event) => faultOfEvent(machine, event)))];
+  const faults = events.map((event) => faultOfEvent(machine, event));
+  // The operator gets no event at all until it has intervened.
+  return [...new Set(machine === 'operator' ? ['operator', ...faults.filter((fault) => fault !== undefined)] : faults)];
 }
 
 export const faultsOfTransition = (draft: Draft, transition: Handler): readonly string[] =>

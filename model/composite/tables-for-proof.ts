@@ -5,6 +5,7 @@
  *
  * Whatever the tables could not express is refused with `ProofRefused`.
  */
+import { NameRefused } from '../machine/chart-names.ts';
 import { chartStatesOf } from '../machine/chart-states.ts';
 import { type CompleteTable, eventOfRow } from '../machine/complete-table.ts';
 import { HiddenStateRefused, MachineRefused } from '../machine/machine-refused.ts';
@@ -123,6 +124,12 @@ function compileForProof(draft: Draft, open: GenericPart, { isOpen: _, ...writte
   return { draft: draft.lies === undefined ? honest : withDishonestCoordinator(honest), outlines };
 }
 
+/** The tables have no event for the reply of a role, so a handler of that reply would seem to be misspelt. */
+const roleThatSends = ({ roles }: GenericPart, type: string): string | undefined =>
+  Object.entries(roles).find(([, { machine }]) =>
+    new Chart(machine).sends.some(({ message }) => message === type),
+  )?.[0];
+
 const cachedTables = new WeakMap<GenericPart, TabledDraft | MachineRefused>();
 
 /**
@@ -141,6 +148,8 @@ export function tablesForProof(draft: Draft): TabledDraft | MachineRefused {
       return compileForProof(draft, open, written);
     } catch (error) {
       if (error instanceof ProofRefused || error instanceof HiddenStateRefused) return error;
+      const sender = error instanceof NameRefused ? roleThatSends(open, error.unknown) : undefined;
+      if (sender !== undefined) return new ProofRefused(`a reply of the role ${sender} to a child or the head`);
       if (error instanceof MachineRefused)
         return new ProofRefused(`charts that are no finite tables: ${error.message}`);
       throw error;

@@ -38,10 +38,12 @@ export function handlersOf(node: AnyStateNode): readonly HandlerBranch[] {
 export const handlerMatchesEvent = (handler: string, type: string): boolean =>
   handler === type || handler === '*' || (handler.endsWith('.*') && `${type}.`.startsWith(handler.slice(0, -1)));
 
+/** A search of a draft with roles asks at almost every step. */
+const EVENTS_BY_ROOT = new WeakMap<AnyStateNode, readonly string[]>();
+
 /** The events for which a machine has a handler, as its chart names them. */
-export const eventsHandledBy = ({ root }: AnyStateMachine): readonly string[] => [
-  ...new Set(handlersOf(root).map(({ event }) => event)),
-];
+export const eventsHandledBy = ({ root }: AnyStateMachine): readonly string[] =>
+  EVENTS_BY_ROOT.getOrInsertComputed(root, () => [...new Set(handlersOf(root).map(({ event }) => event))]);
 
 export const hasHandlerForEvent = (machine: AnyStateMachine, type: string): boolean =>
   eventsHandledBy(machine).some((event) => handlerMatchesEvent(event, type));

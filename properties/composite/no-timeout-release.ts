@@ -40,6 +40,10 @@ const isToldToRelease = (observation: Observation): boolean =>
   (observation.type === 'decision.received' && observation.value === 'ABORT') ||
   (observation.type === 'operator.act' && observation.value === 'release, unproven');
 
+/** A party takes a message that a user's draft has added: from another child or a role (`moved`), or between a child and its leg. */
+const ADDED_MESSAGES = ['moved', 'message.received'] as const;
+const isAddedMessage = ({ type }: Observation): boolean => ADDED_MESSAGES.some((each) => each === type);
+
 export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownLogAccesses }, Child>({
   id: 'NO-TIMEOUT-RELEASE',
   rule: 'No reservation ends because a timer fired: since PREPARED the child must have read ABORT or won it, or have been told ABORT if there is no log.',
@@ -48,7 +52,7 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownLogAc
   kind: 'safety',
   scope: 'required',
   exercisedWhen: 'a timer fires at a child with an open promise',
-  observes: [...KNOWN_LOG_OBSERVATIONS, ...CHILD_PHASE_OBSERVATIONS, 'timer.fired', 'operator.act', 'moved'],
+  observes: [...KNOWN_LOG_OBSERVATIONS, ...CHILD_PHASE_OBSERVATIONS, 'timer.fired', 'operator.act', ...ADDED_MESSAGES],
   monitor: ({ readings: { profile }, witness: traceSource }) => ({
     /** `accesses` says whether the trace is known to show all accesses to the log. Without a log there are none that it could omit. */
     whole: { accesses: hasNoLog(profile) ? 'all' : 'none yet' },
@@ -75,11 +79,8 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownLogAc
       const isAtChild = observation.role === 'child';
       if (observation.type === 'timer.fired')
         return isAtChild ? { whole, child: { ...child, hasTimedOut: true }, exercised: true } : { whole, child };
-      /**
-       * `moved`: the child reacts to a message that a user's draft has added to the protocol. A release after that is
-       * the doing of the message and not of the timer, so I2 and T1 judge it.
-       */
-      if (observation.type === 'moved' && isAtChild) return { whole, child: { ...child, hasTimedOut: false } };
+      /** A release after such a message is the doing of the message and not of the timer, so I2 and T1 judge it. */
+      if (isAtChild && isAddedMessage(observation)) return { whole, child: { ...child, hasTimedOut: false } };
       const readsAbort = isAtChild && decisionProvenBy(observation) === 'ABORT';
       const learnsAbort = readsAbort || (hasNoLog(profile) && isToldToRelease(observation));
       return { whole, child: { ...child, promise, hasLearnedAbort: child.hasLearnedAbort || learnsAbort } };

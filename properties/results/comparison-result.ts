@@ -104,6 +104,7 @@ const claimAnswerSchema = z.object({
   inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),
   steps: z.int().optional().describe('The length of the run in registry steps, which leave out timers and some reads.'),
   run: separatingScheduleSchema.optional(),
+  isOwn: z.literal(true).optional().describe("The claim is a property that the draft's file defines."),
   isFurther: z
     .literal(true)
     .optional()

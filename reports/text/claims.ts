@@ -21,7 +21,7 @@ import {
   type TransitionChange,
 } from '../../properties/results/result.ts';
 import { countWithNoun, sanitizedLine } from '../characters.ts';
-import type { TextColours } from '../colours.ts';
+import { availableWidth, type TextColours } from '../colours.ts';
 import {
   isBrokenByDishonestCoordinator,
   isWorseInChangedDraft,
@@ -37,7 +37,8 @@ import {
   transitionRow,
 } from './change-notes.ts';
 import { comparisonSummaryLines, comparisonText, limitationLines, scheduleLines } from './comparison.ts';
-import { indented, withHangingLabel, withMiddleOmitted, wrapped } from './layout.ts';
+import { indented, withHangingLabel, withMiddleOmitted, wrapped, wrappedWithHangingIndent } from './layout.ts';
+import { clauseWithSection } from './sections.ts';
 
 /** How `finality compare --accept` names the loss of Theorem 1 under a dishonest coordinator. */
 export const DISHONEST_COORDINATOR = 'dishonest-coordinator';
@@ -47,9 +48,24 @@ interface Theorem {
   readonly property: string;
 }
 
+const INDENT = 2;
 const VERDICT_WIDTH = 'undecided'.length;
 
-const titleOf = (name: string, property: string): string => `${name} (${property})`;
+/** A claim of the draft's own has the id of its property as its name. */
+const titleOf = (name: string, property: string): string => (name === property ? name : `${name} (${property})`);
+
+const LABEL_WIDTH = VERDICT_WIDTH + 2;
+
+const labelled = (label: string, text: string, colours: TextColours): readonly string[] =>
+  withHangingLabel(label, LABEL_WIDTH, wrapped(text, availableWidth(colours, LABEL_WIDTH)));
+
+/** The detail stands beside the title if it fits, and otherwise below it. `verdict` is padded and coloured already. */
+function answerLines(verdict: string, title: string, detail: string, colours: TextColours): string {
+  const room = availableWidth(colours, LABEL_WIDTH, Number.POSITIVE_INFINITY);
+  const beside = `${title}  ${sanitizedLine(detail)}`;
+  if (beside.length <= room) return `${verdict}${beside}`;
+  return [`${verdict}${title.trimEnd()}`, ...labelled('', detail, colours)].join('\n');
+}
 
 /** So many changes are listed without --verbose. */
 const MOST_CHANGES = 8;
@@ -69,17 +85,20 @@ export function changeLines(
   rules: readonly ChangedRule[],
   transitions: readonly TransitionChange[],
   isVerbose: boolean,
+  colours: TextColours,
 ): readonly string[] {
   const all = [
     ...rules.map(({ name, value, formerValue }) => `${name} is now ${value} (before: ${formerValue})`),
     ...transitions.map(transitionText),
   ];
   const shown = isVerbose ? all : withMiddleOmitted(all, MOST_CHANGES, (count) => `(--verbose shows ${count} more)`);
-  return all.length === 0 ? [] : [...withHangingLabel('change', VERDICT_WIDTH + 2, shown.map(sanitizedLine)), ''];
+  const room = availableWidth(colours, LABEL_WIDTH, Number.POSITIVE_INFINITY);
+  const lines = shown.flatMap((change) => wrappedWithHangingIndent(change, room));
+  return all.length === 0 ? [] : [...withHangingLabel('change', LABEL_WIDTH, lines), ''];
 }
 
 export const noCommitLines = (colours: TextColours): readonly string[] => [
-  ...withHangingLabel('no commit', VERDICT_WIDTH + 2, wrapped(NO_COMMIT_NOTE)).map(colours.yellow),
+  ...labelled('no commit', NO_COMMIT_NOTE, colours).map(colours.yellow),
   '',
 ];
 
@@ -87,10 +106,15 @@ export const noCommitLines = (colours: TextColours): readonly string[] => [
 export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], colours: TextColours): string {
   const { claim, property, verdict, detail, run, excuse, inBaseline, lostProof } = answer;
   const width = Math.max(...theorems.map((each) => titleOf(each.name, each.property).length));
-  const title = titleOf(claim, property).padEnd(width);
+  const title = sanitizedLine(titleOf(claim, property)).padEnd(width);
   // The record and the Markdown also have the scope of the searches.
   if (lostProof !== undefined)
-    return `${colours.yellow('proof lost')} ${title}  ${sanitizedLine(`${lostProof}; no search has broken the claim`)}`;
+    return answerLines(
+      `${colours.yellow('proof lost')} `,
+      title,
+      `${lostProof}; no search has broken the claim`,
+      colours,
+    );
   const isBroken = verdict === 'broken';
   const isExcused = excuse !== undefined || inBaseline === true;
   const inColour = {
@@ -104,7 +128,7 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], col
     ...(inBaseline === true ? [ALSO_BROKEN_SHOWN_TEXT] : []),
     ...(isBroken && excuse !== undefined ? [excuse] : []),
   ];
-  return `${inColour(verdict.padEnd(VERDICT_WIDTH))}  ${title}  ${sanitizedLine(remarks.join('; '))}`;
+  return answerLines(`${inColour(verdict.padEnd(VERDICT_WIDTH))}  `, title, remarks.join('; '), colours);
 }
 
 /**
@@ -117,8 +141,7 @@ export function claimNoteLines(
   colours: TextColours,
   isVerbose: boolean,
 ): readonly string[] {
-  const note = (label: string, text: string): readonly string[] =>
-    withHangingLabel(label, VERDICT_WIDTH + 2, wrapped(text));
+  const note = (label: string, text: string): readonly string[] => labelled(label, text, colours);
   const untaken = neverTaken.flatMap((transition) => note('not taken', neverTakenText(transition))).map(colours.yellow);
   if (repairs === undefined) return untaken;
   const { run, needs } = repairs;
@@ -147,14 +170,19 @@ export function claimRunLines(
 }
 
 function passageLines({ affectedClauses = [] }: ComparisonResult, colours: TextColours): readonly string[] {
-  const width = Math.max(0, ...affectedClauses.map(({ clause }) => clause.length)) + 2;
+  const width = Math.max(0, ...affectedClauses.map(({ clause }) => clauseWithSection(clause).length)) + 2;
+  const room = availableWidth(colours, width + INDENT);
   const lines = affectedClauses.flatMap(({ clause, statement, because }) =>
-    withHangingLabel(clause, width, wrapped(`${statement.replaceAll('**', '')} (because of ${because.join(', ')})`)),
+    withHangingLabel(
+      clauseWithSection(clause),
+      width,
+      wrapped(`${statement.replaceAll('**', '')} (because of ${because.join(', ')})`, room),
+    ),
   );
   return [
     '',
     colours.bold(`${CLAUSES_TO_REWRITE_TITLE}:`),
-    ...indented(lines.length === 0 ? [NO_CLAUSE_TO_REWRITE] : lines),
+    ...indented(lines.length === 0 ? wrapped(NO_CLAUSE_TO_REWRITE, availableWidth(colours, INDENT)) : lines),
   ];
 }
 
@@ -168,12 +196,12 @@ export function departuresText(result: ComparisonResult, colours: TextColours, i
     ...furtherClaimLines(result, colours),
     ...departureLines(departures, result, colours),
     ...(isVerbose ? [] : departureRunLines(departures, result, colours)),
-    ...adviceLines(departures, result),
+    ...adviceLines(departures, result).flatMap((advice) => wrapped(advice, availableWidth(colours, 0))),
     '',
   ];
   const rest = isVerbose
     ? [comparisonText(result, colours)]
-    : [...limitationLines(result), ...comparisonSummaryLines(result)];
+    : [...limitationLines(result, colours), ...comparisonSummaryLines(result, colours)];
   return [...lines, ...rest, ...passageLines(result, colours)].join('\n');
 }
 
@@ -206,18 +234,24 @@ function departureLines(
 ): readonly string[] {
   if (departures.length === 0) return ['No departure from the other rules of the text was found.'];
   const width = Math.max(...departures.map(({ property }) => property.length));
-  const lineOf = ({ property, change, verdicts: [, now] }: ComparedProperty): string => {
+  const linesOf = ({ property, change, verdicts: [, now] }: ComparedProperty): readonly string[] => {
     const rule = schedules.find((each) => each.property === property)?.rule ?? now.why ?? '';
     const marks = [
       ...(accepted.includes(property) ? ['(accepted)'] : []),
       ...(now.claimed ? [] : ['(not claimed)']),
       ...(change === 'sooner' ? ['(sooner than in the first draft)'] : []),
     ];
-    return `  ${sanitizedLine(property).padEnd(width)}  ${sanitizedLine([...marks, rule].join(' '))}`;
+    const room = availableWidth(colours, INDENT + width + 2, Number.POSITIVE_INFINITY);
+    return indented(
+      withHangingLabel(sanitizedLine(property), width + 2, wrapped([...marks, rule].join(' ') || 'is violated', room)),
+    );
   };
   return [
-    colours.bold('Rules of the text that this departs from (--verbose has a run for each):'),
-    ...departures.map(lineOf),
+    ...wrapped(
+      'Rules of the text that this departs from (--verbose has a run for each):',
+      availableWidth(colours, 0),
+    ).map(colours.bold),
+    ...departures.flatMap(linesOf),
   ];
 }
 
@@ -236,7 +270,10 @@ function adviceLines(
   if (brokenClaims.length === 0)
     return toAccept.length === 0
       ? []
-      : wrapped(`If you mean this, run the command with --accept ${[...accepted, ...toAccept].join(',')}`);
+      : [`If you mean this, run the command with --accept ${[...accepted, ...toAccept].join(',')}`];
+  const isOwn = ({ property }: ComparedProperty): boolean =>
+    claims.some((claim) => claim.isOwn && claim.property === property);
+  if (brokenClaims.every(isOwn)) return ['The draft breaks a property that it claims itself.'];
   // Only a comparison of composites has children, and only a draft of composites can list its claims.
   const isOfComposites = children > 0;
   return [

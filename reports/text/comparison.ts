@@ -19,7 +19,7 @@ import {
 } from '../../properties/results/result.ts';
 import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import { type TextColours, verdictText } from '../colours.ts';
+import { availableWidth, NO_COLOURS, type TextColours, verdictText } from '../colours.ts';
 import {
   couldNotBeChecked,
   isBrokenByDishonestCoordinator,
@@ -31,7 +31,8 @@ import { type Cell, table } from '../table.ts';
 import { baselineNote, lostProofsText } from './change-notes.ts';
 import { remarkLines } from './conclusion.ts';
 import { stepLines } from './failure.ts';
-import { indented, joinedIntoLines, withHangingLabel, wrapped } from './layout.ts';
+import { indented, joinedIntoLines, withHangingLabel, wrapped, wrappedWithHangingIndent } from './layout.ts';
+import { clauseWithSection } from './sections.ts';
 
 const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
   same: '',
@@ -40,6 +41,7 @@ const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
   sooner: 'violated SOONER',
   later: 'violated later',
 };
+const INDENT = 2;
 const LABEL_WIDTH = 12;
 const SCHEDULE_LABEL_WIDTH = 9;
 const LENGTHS =
@@ -96,9 +98,9 @@ export function comparisonText(result: ComparisonResult, colours: TextColours): 
       LABEL_WIDTH,
       settings.length === 1 ? settings.flatMap(({ name }) => wrapped(sanitizedLine(name))) : [],
     ),
-    ...limitationLines(result),
+    ...limitationLines(result, colours),
     ...withHangingLabel('States', LABEL_WIDTH, [`${states[0]} and ${states[1]}`]),
-    ...comparisonSummaryLines(result),
+    ...comparisonSummaryLines(result, colours),
   ].join('\n');
 }
 
@@ -110,20 +112,32 @@ export function withRemarkLines(text: string, result: ComparisonResult, colours:
 }
 
 /** What the comparison could not show. */
-export function limitationLines(result: ComparisonResult): readonly string[] {
+export function limitationLines(result: ComparisonResult, colours: TextColours): readonly string[] {
+  const room = availableWidth(colours, LABEL_WIDTH);
   const { drafts, children, settings, properties } = result;
   return [
     ...withHangingLabel('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
-    ...withHangingLabel('Not judged', LABEL_WIDTH, unjudgedLines(properties.filter(isLeftOpen))),
-    ...withHangingLabel('Proofs', LABEL_WIDTH, proofLines(result)),
-    ...withHangingLabel('Draft A', LABEL_WIDTH, baselineLines(result)),
-    ...withHangingLabel('Hidden', LABEL_WIDTH, hiddenLines(properties, sanitizedLine(drafts[BASELINE]), children > 0)),
-    ...withHangingLabel('Incomplete', LABEL_WIDTH, properties.some(isUndecided) ? incompleteLines(settings) : []),
+    ...withHangingLabel('Not judged', LABEL_WIDTH, unjudgedLines(properties.filter(isLeftOpen), room)),
+    ...withHangingLabel('Proofs', LABEL_WIDTH, proofLines(result, room)),
+    ...withHangingLabel('Draft A', LABEL_WIDTH, baselineLines(result, room)),
+    ...withHangingLabel(
+      'Hidden',
+      LABEL_WIDTH,
+      hiddenLines(properties, sanitizedLine(drafts[BASELINE]), children > 0, room),
+    ),
+    ...withHangingLabel(
+      'Incomplete',
+      LABEL_WIDTH,
+      properties.some(isUndecided) ? incompleteLines(settings).flatMap((line) => wrapped(line, room)) : [],
+    ),
   ];
 }
 
 /** The summary, which says what the changed draft breaks and what it repairs. */
-export function comparisonSummaryLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
+export function comparisonSummaryLines(
+  { drafts, properties, claims = [] }: ComparisonResult,
+  colours: TextColours,
+): readonly string[] {
   const open = properties.filter(isLeftOpen);
   const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
   const brokenByDishonesty = claims.filter((claim) => claim.required && isBrokenByDishonestCoordinator(claim));
@@ -135,23 +149,24 @@ export function comparisonSummaryLines({ drafts, properties, claims = [] }: Comp
   const besides = hidesClaims ? `, besides the claims that ${sanitizedLine(drafts[BASELINE])} breaks too` : '';
   return wrapped(
     `${sanitizedLine(drafts[CHANGED])} breaks ${namesOf(broken)}${besides}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
+    availableWidth(colours, 0),
   );
 }
 
-function baselineLines(result: ComparisonResult): readonly string[] {
+function baselineLines(result: ComparisonResult, room: number): readonly string[] {
   const note = baselineNote(result);
   return note === undefined
     ? []
-    : [...wrapped(note.text), ...(note.command === undefined ? [] : [sanitizedLine(note.command)])];
+    : [...wrapped(note.text, room), ...(note.command === undefined ? [] : [sanitizedLine(note.command)])];
 }
 
 /** A broken claim has no proof either, so the report does not say beside it that none is lost. */
-function proofLines(result: ComparisonResult): readonly string[] {
+function proofLines(result: ComparisonResult, room: number): readonly string[] {
   const { lostProofs, claims = [] } = result;
   if (lostProofs === undefined) return [];
   const hasBrokenClaim = claims.some(({ verdict, inBaseline }) => verdict === 'broken' && inBaseline !== true);
   const lost = lostProofsText(result);
-  if (lost !== undefined) return wrapped(lost);
+  if (lost !== undefined) return wrapped(lost, room);
   return hasBrokenClaim ? [] : ['none is lost'];
 }
 
@@ -174,6 +189,7 @@ function hiddenLines(
   properties: readonly ComparedProperty[],
   first: string,
   isOfComposites: boolean,
+  room: number,
 ): readonly string[] {
   const hidden = properties.filter(
     ({ change, verdicts }) =>
@@ -182,15 +198,16 @@ function hiddenLines(
   if (hidden.length === 0) return [];
   return wrapped(
     `${first} already violates ${namesOf(hidden)}, so a new violation may not show.${isOfComposites ? ' Make the change in a draft that keeps them, such as reference.' : ''}`,
+    room,
   );
 }
 
 const undecidedLines = ({ length }: readonly ComparedProperty[]): readonly string[] =>
   length === 0 ? [] : [`${countWithNoun(length, 'property', 'properties')}. The search stopped at --max-states.`];
 
-function unjudgedLines(properties: readonly ComparedProperty[]): readonly string[] {
+function unjudgedLines(properties: readonly ComparedProperty[], room: number): readonly string[] {
   const byReason = Map.groupBy(properties, ({ verdicts }) => verdicts[CHANGED].why ?? '');
-  return [...byReason].flatMap(([why, group]) => wrapped(`${namesOf(group)}: ${sanitizedLine(why)}`));
+  return [...byReason].flatMap(([why, group]) => wrapped(`${namesOf(group)}: ${sanitizedLine(why)}`, room));
 }
 
 function incompleteLines(settings: ComparisonResult['settings']): readonly string[] {
@@ -243,18 +260,46 @@ export function scheduleLines(
   const other = sanitizedLine(drafts[otherSide(failingSide)]);
   const numbers = stepNumbersOfSchedule(schedule);
   const steps = schedule.map(({ text }, index) => ({ number: numbers[index], text, isMarked: marked.includes(index) }));
-  const titles = group.map(
-    ({ property, rule }) =>
-      `${colours.bold(colours.red(`${breaking} violates ${sanitizedLine(property)}.`))} The rule: ${sanitizedLine(rule)}`,
-  );
-  const clauses = [...new Set(group.flatMap((each) => each.clauses))];
+  const width = availableWidth(colours, 0, Number.POSITIVE_INFINITY);
+  const room = availableWidth(colours, INDENT + SCHEDULE_LABEL_WIDTH);
+  const titles = group.flatMap(({ property, rule }) => {
+    const violates = `${breaking} violates ${sanitizedLine(property)}.`;
+    const ruleText = `The rule: ${sanitizedLine(rule)}`;
+    const title = colours.bold(colours.red(violates));
+    return `${violates} ${ruleText}`.length <= width ? [`${title} ${ruleText}`] : [title, ...wrapped(ruleText, width)];
+  });
+  const clauses = [...new Set(group.flatMap((each) => each.clauses))].map(clauseWithSection);
+  const inTwoColumns = (paint: TextColours) =>
+    stepLines(steps, paint, { titles: [breaking, other], texts: otherDraftColumn(steps.length, parting) });
+  const fitsTwoColumns = inTwoColumns(NO_COLOURS).every((line) => line.length <= width);
   return [
     ...titles,
     ...indented([
-      ...withHangingLabel('clauses', SCHEDULE_LABEL_WIDTH, joinedIntoLines(clauses, ', ')),
-      ...withHangingLabel('setting', SCHEDULE_LABEL_WIDTH, [sanitizedLine(settingText(run))]),
+      ...withHangingLabel('clauses', SCHEDULE_LABEL_WIDTH, joinedIntoLines(clauses, ', ', room)),
+      ...withHangingLabel(
+        'setting',
+        SCHEDULE_LABEL_WIDTH,
+        wrappedWithHangingIndent(settingText(run), width - INDENT - SCHEDULE_LABEL_WIDTH),
+      ),
+      // A command stays on one line, so that it can be copied.
       ...withHangingLabel('replay', SCHEDULE_LABEL_WIDTH, run.replay === undefined ? [] : [sanitizedLine(run.replay)]),
     ]),
-    ...stepLines(steps, colours, { titles: [breaking, other], texts: otherDraftColumn(steps.length, parting) }),
+    ...(fitsTwoColumns
+      ? inTwoColumns(colours)
+      : [...stepLines(steps, colours), ...indented(wrapped(otherDraftText(other, numbers, parting), width - INDENT))]),
   ];
+}
+
+/** Says in one sentence what the second column would. `numbers` has the printed number of each step. */
+function otherDraftText(
+  other: string,
+  numbers: readonly (number | undefined)[],
+  parting: SeparatingSchedule['parting'],
+): string {
+  if (parting === null) return `${other} takes the same steps.`;
+  const lastShared = numbers.slice(0, parting.common).findLast((number) => number !== undefined);
+  const instead = parting.instead.length === 0 ? 'nothing of the kind' : parting.instead.join('; ');
+  return lastShared === undefined
+    ? `${other}: ${instead}.`
+    : `${other} takes the same steps up to step ${lastShared}, and then: ${instead}.`;
 }

@@ -48,3 +48,10 @@ export function withMiddleOmitted(
 /** A text on as many lines as it needs; nothing is cut. */
 export const wrapped = (text: string, width: number = WIDTH): readonly string[] =>
   joinedIntoLines(text.split(' '), ' ', width);
+
+/** Wraps one item of a list. Its later lines are indented, so that the items stay apart. */
+export function wrappedWithHangingIndent(text: string, width: number): readonly string[] {
+  if (text.length <= width) return [sanitizedLine(text)];
+  const [first = '', ...later] = wrapped(text, width - 2);
+  return [first, ...indented(later)];
+}

@@ -21,6 +21,8 @@ export function acceptedFrom(
       throw usageError(`--accept: these drafts have no rule "${name}"; ${nearestNameAdvice(name, known)}`);
     const theorem = [...theorems, ...CLAIMS_AS_SEVERE_AS_SPLIT].find(({ property }) => property === name);
     if (theorem === undefined) continue;
+    if (theorem.isOwn)
+      throw usageError(`--accept: ${name} is a claim of the draft itself; repair the draft, or remove that property`);
     const remedy = isOfComposites
       ? 'a draft that gives it up lists what it keeps under `claims`'
       : 'repair the draft, or compare it with a draft that lacks the claim too';

@@ -3,6 +3,7 @@
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { DraftForThread, System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import { systemOnTables } from '../../sims/systems/open-composite/on-tables/simulated.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
 import { draftWithProfile } from './documents.ts';
 
@@ -23,7 +24,7 @@ export function systemFrom(
 /** A composite that is replayed under another draft keeps the profile with which it was recorded. */
 export function withRecordedProfile(asked: System, recorded: System): System {
   if (!(asked instanceof CompositeSystem && recorded instanceof CompositeSystem)) return asked;
-  return new CompositeSystem(draftWithProfile(asked.draft, recorded.draft.switches.profile)) as System;
+  return systemOnTables(draftWithProfile(asked.draft, recorded.draft.switches.profile)) as System;
 }
 
 /** What a trace says of the draft behind it. */

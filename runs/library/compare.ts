@@ -192,7 +192,7 @@ function earlyReport(
 ) {
   const kept: string[] = [];
   const emit: NonNullable<CompareOptions['onText']> = onText ?? ((text) => kept.push(text.replace(/\n$/, '')));
-  const changes = changeLines(change.rules, change.transitions, verbose);
+  const changes = changeLines(change.rules, change.transitions, verbose, paint);
   if (changes.length > 0) emit(`${changes.join('\n')}\n`, 'change');
   const listeners: Pick<ComparisonOptions, 'onNoCommit' | 'onAnswer' | 'onClaims'> = {
     onNoCommit: () => emit(noCommitLines(paint).join('\n'), 'answer'),

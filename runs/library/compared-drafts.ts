@@ -8,16 +8,18 @@ import { type Draft, parseDraft } from '../../model/composite/draft.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
-import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
+import type { Theorem } from '../../properties/theorems.ts';
 import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import { compositeClaimsOf } from '../authors/claims/composite-claims.ts';
 import type { DraftReloader } from '../authors/claims/repairs.ts';
 import { recommendedComparison } from '../authors/comparison/better-comparison.ts';
 import type { ComparisonPlan, DraftChange } from '../authors/comparison/comparison.ts';
 import { compositePlan, ownPropertiesOf } from '../authors/comparison/composite-plan.ts';
 import { familyPlan } from '../authors/comparison/family-plan.ts';
+import { writtenHandlersOf } from '../authors/comparison/generic/written-handlers.ts';
 import type { ComparisonOptions, Pair } from '../authors/comparison/options.ts';
 import { propertiesCheckedIn } from '../authors/search/setting.ts';
 import { normalFormOf } from '../fingerprints/test-form.ts';
@@ -28,6 +30,7 @@ import {
   FILE_DETAILS_BY_DRAFT,
   type FileWarnings,
   switchesNamedIn,
+  trackEditedTransitionsOf,
   withRemarks,
 } from '../inputs/drafts/file-details.ts';
 import { boundsFrom } from '../inputs/exploration.ts';
@@ -70,6 +73,8 @@ function allowedFor(drafts: readonly [Draft, Draft], allow: string): CompositeBo
  */
 const rereadingOf = (name: string, draft: Draft): DraftReloader => ({
   namedSwitches: [...switchesNamedIn(name), ...(FILE_DETAILS_BY_DRAFT.get(draft)?.namedSwitches ?? [])],
+  writtenIn: (reading) =>
+    reading.written?.isOpen === true ? writtenHandlersOf(reading) : trackEditedTransitionsOf(reading),
   withSuffix: (suffix) =>
     draft.written === undefined
       ? parseDraft(`${draft.name}${suffix}`)
@@ -101,7 +106,7 @@ export async function comparedDrafts(
       change,
       better: recommendedComparison(drafts),
       isSmall: children <= 2 && allowed === undefined,
-      theorems: Object.values(COMPOSITE_THEOREMS),
+      theorems: compositeClaimsOf(read[1]),
       properties: [...PROPERTIES.map(({ id }) => id), ...ownPropertiesOf(read)],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: draftDigestOf(new CompositeSystem(draft)) })),
       plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),

@@ -13,7 +13,7 @@ import type { Recorder } from '../run/observations/recorder.ts';
 import type { PartyState } from '../run/timeline/party-states.ts';
 import type { RunOutcome, Simulation } from '../system.ts';
 import type { CompiledModel } from './compiled.ts';
-import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
+import { FaultCountdowns, NETWORK_FAULTS, WeightedCountdowns } from './faults.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH, NO_TRACE_LINE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
 import { DEFAULT_EVENT_DELAY_MS, drawCrashInStep, type RunEvent, runEventsOf } from './run-events.ts';
@@ -58,7 +58,7 @@ export class GenericSimulator implements Simulation {
   private underway = 0;
   /** The index of the trace line that causes the next line, or -1. */
   private cause = -1;
-  /** True once the run has left `within` or exceeded the capacity, which ends it. */
+  /** True once the run has left `within` or exceeded the capacity, or its caller has seen enough. That ends the run. */
   private isOutside = false;
 
   constructor(compiled: CompiledModel, scenario: GenericScenario) {
@@ -92,15 +92,30 @@ export class GenericSimulator implements Simulation {
       ...this.faults.map(({ party }) => party * 2),
       ...network.map(() => this.choicePoints.length - 1),
     ];
-    this.countdowns = new FaultCountdowns(faultChoicePoints, scenario.faults.mishap);
+    this.countdowns =
+      scenario.weights === undefined
+        ? new FaultCountdowns(faultChoicePoints, scenario.faults.mishap)
+        : new WeightedCountdowns(
+            faultChoicePoints,
+            this.faults.map(({ fault }) => fault),
+            model,
+            scenario,
+          );
   }
 
   run(choices: Choices): RunOutcome {
+    return this.runUntil(choices, () => false);
+  }
+
+  /** A run that `isOver` ends says nothing about liveness. */
+  protected runUntil(choices: Choices, isOver: (steps: number) => boolean): RunOutcome {
     const { clock, judge } = this;
     const { queue } = clock;
     this.begin(choices);
     let isCut = false;
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
+      this.isOutside = isOver(clock.stepsTaken);
+      if (this.isOutside) break;
       isCut = clock.stepsTaken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
       if (this.tables.model.time !== undefined)

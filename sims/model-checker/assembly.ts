@@ -66,6 +66,8 @@ export interface Assembly {
 
   /** Two messages with the same key count as the same message. */
   readonly messageKey: (message: CompositeMessage, to: 'child' | 'leg') => string;
+  /** Whether a message or an access to the log arrives as this event only through a fault. */
+  readonly isFaultyArrival?: (event: EventObject) => boolean;
   /** Returns the events that a message may arrive as at a child. The search tries each of them. */
   readonly eventsAtChild: (message: CompositeMessage, kind: ChildKind, isRevoked: boolean) => readonly EventObject[];
   readonly eventsAtLeg: (message: CompositeMessage) => readonly EventObject[];

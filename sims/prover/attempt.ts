@@ -6,7 +6,7 @@ import type { TablesAfterRun } from '../../model/composite/changed-transitions.t
 import { MachineRefused } from '../../model/machine/machine-refused.ts';
 import { type InterruptibleWork, withCountAsProgress } from '../model-checker/slices.ts';
 import { checkingProof } from './checker/invariant.ts';
-import { type Problem, propertyIdsOf, type ViewClaim, type ViewSituation } from './problem.ts';
+import { type Problem, propertyIdsOf, type StateInvariant, type ViewClaim, type ViewSituation } from './problem.ts';
 import { Fixpoint } from './search/fixpoint.ts';
 import { rankingsOf } from './search/ranking.ts';
 import { Moves, NotProvableByViews } from './views/moves.ts';
@@ -87,14 +87,15 @@ export function* attemptingProofs(
   return attempt;
 }
 
-/** Returns the problem with only the properties that pass `isKept`. A property is a monitor, a claim, an exclusion, or the `goal` of liveness. */
+/** Returns the problem with only the properties that pass `isKept`. A property is a monitor, a claim, an exclusion, an invariant, or the `goal` of liveness. */
 function restricted(problem: Problem, isKept: (property: { readonly id: string }) => boolean): Problem {
-  const { monitors, claims, exclusions = [], goal, ...model } = problem;
+  const { monitors, claims, exclusions = [], invariants = [], goal, ...model } = problem;
   return {
     ...model,
     monitors: monitors.filter(isKept),
     claims: claims.filter(isKept),
     exclusions: exclusions.filter(isKept),
+    invariants: invariants.filter(isKept),
     ...(goal !== undefined && isKept(goal) && { goal }),
   };
 }
@@ -107,7 +108,7 @@ type Solution = Fixpoint | ProofFailure | 'interrupted';
  */
 function* solvingProblem(moves: Moves, maxViews: number): InterruptibleWork<Solution, number> {
   const ids = propertyIdsOf(moves.problem);
-  const { exclusions = [], goal } = moves.problem;
+  const { exclusions = [], invariants = [], goal } = moves.problem;
   if ((yield 0) === true) return 'interrupted';
   try {
     const fixpoint = new Fixpoint(moves);
@@ -119,6 +120,8 @@ function* solvingProblem(moves: Moves, maxViews: number): InterruptibleWork<Solu
       const view = viewWhereArising(excluded, moves, fixpoint);
       if (view !== undefined) return { ids: [id], view, why: 'what it excludes may arise with this view' };
     }
+    const [failure] = invariants.flatMap((invariant) => failureOf(invariant, moves, fixpoint) ?? []);
+    if (failure !== undefined) return failure;
     const rankings = goal === undefined ? undefined : rankingsOf(moves, fixpoint, goal);
     if (rankings !== undefined && 'why' in rankings) return rankings;
     for (const checked of checkingProof(moves, fixpoint.views, rankings))
@@ -131,17 +134,32 @@ function* solvingProblem(moves: Moves, maxViews: number): InterruptibleWork<Solu
   }
 }
 
+function failureOf(
+  { id, holdsAmong }: StateInvariant,
+  { states }: Moves,
+  { viewsByGlobalState }: Fixpoint,
+): ProofFailure | undefined {
+  try {
+    const holds = viewsByGlobalState.every((views) => holdsAmong(states, views));
+    return holds ? undefined : { ids: [id], why: 'the views allow children for which it is false' };
+  } catch (error) {
+    if (error instanceof NotProvableByViews) return { ids: [id], why: error.message };
+    throw error;
+  }
+}
+
 function viewWhereArising(situation: ViewSituation, moves: Moves, { viewsByGlobalState }: Fixpoint): View | undefined {
   return viewsByGlobalState.map((views) => viewInSituation(moves, views, situation)).find((view) => view !== undefined);
 }
 
 /** Returns the ids of the properties whose proof is not vacuous. An exclusion is exercised if its situation `occasion` may arise. */
 function exercisedIn(moves: Moves, fixpoint: Fixpoint): readonly string[] {
-  const { monitors, claims, exclusions = [], goal } = moves.problem;
+  const { monitors, claims, exclusions = [], invariants = [], goal } = moves.problem;
   const isExercised = (claim: ViewClaim): boolean =>
     fixpoint.views.some((view) => claim.isExercised?.(...moves.states.ghostStateOf(view)) !== false);
   return [
     ...monitorsIn(fixpoint.exercised, monitors),
+    ...invariants,
     ...[...claims, ...(goal === undefined ? [] : [goal])].filter(isExercised),
     ...exclusions.filter(({ occasion }) => viewWhereArising(occasion, moves, fixpoint) !== undefined),
   ].map(({ id }) => id);

@@ -1,10 +1,23 @@
 /**
  * A problem is the input of one proof: a model, and the properties to prove of it for any number of children. A property is given in one
- * of four forms, which are a monitor, a claim, an exclusion or a goal.
+ * of five forms, which are a monitor, a claim, an exclusion, an invariant or a goal.
  */
+
 import type { ChildGroup } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Assembly, ChildKind } from '../model-checker/assembly.ts';
+import type { Interner } from '../model-checker/state/interner.ts';
+import type { GlobalState, LocalState } from '../model-checker/state/state.ts';
+import type { Machines } from '../model-checker/successors/machines.ts';
+import type { View } from './views/view.ts';
+
+/** The states behind the ids in a view. */
+export interface StatesOfViews {
+  readonly machines: Machines;
+  readonly heads: Interner<GlobalState['heads']>;
+  readonly shared: Interner<GlobalState>;
+  readonly locals: Interner<LocalState>;
+}
 
 export interface Problem {
   /**
@@ -29,6 +42,7 @@ export interface Problem {
   readonly ghost?: Property;
   readonly claims: readonly ViewClaim[];
   readonly exclusions?: readonly Exclusion[];
+  readonly invariants?: readonly StateInvariant[];
   readonly goal?: Goal;
 }
 
@@ -76,6 +90,13 @@ export interface Exclusion {
   readonly occasion: ViewSituation;
 }
 
+/** An invariant is a safety property of whole states. It must hold for every set of children that the views of one global state allow. */
+export interface StateInvariant {
+  readonly id: string;
+  /** It may throw `NotProvableByViews`. */
+  holdsAmong(states: StatesOfViews, views: readonly View[]): boolean;
+}
+
 /** A goal is a liveness property: once faults have ended, `holds` must become true of every child, and stay true. */
 export interface Goal extends ViewClaim {
   /**
@@ -87,5 +108,11 @@ export interface Goal extends ViewClaim {
   readonly owesAnswers: boolean;
 }
 
-export const propertyIdsOf = ({ monitors, claims, exclusions = [], goal }: Problem): readonly string[] =>
-  [...claims, ...exclusions, ...monitors, ...(goal === undefined ? [] : [goal])].map(({ id }) => id);
+export const propertyIdsOf = ({
+  monitors,
+  claims,
+  exclusions = [],
+  invariants = [],
+  goal,
+}: Problem): readonly string[] =>
+  [...claims, ...exclusions, ...invariants, ...monitors, ...(goal === undefined ? [] : [goal])].map(({ id }) => id);

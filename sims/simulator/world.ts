@@ -29,6 +29,8 @@ export interface Protocol<Machine extends Actor, OwnEvent> {
   onEvent(event: OwnEvent): void;
   /** The network has lost or duplicated this message, or a partition has begun with it. */
   onNetworkFault(fault: RecordedNetworkFault, link: Link<Machine>, message: MachineEvent): void;
+  /** The world calls this once the parties have reacted to an event. */
+  afterEvent?(): void;
   /** The world calls this when nothing but retries is left. The run ends, unless this changes something and returns true. */
   goesOnAtStandstill?(): boolean;
 }
@@ -103,6 +105,7 @@ export class World<Machine extends Actor, OwnEvent> {
       this.now = agenda.dueAt;
       this.cause = agenda.cause;
       this.dispatch(event);
+      protocol.afterEvent?.();
     }
     return 'quiet';
   }

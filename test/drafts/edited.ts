@@ -11,6 +11,9 @@ export type AnyStates = any;
 
 export type Edit = (states: AnyStates, chart: AnyState & { context: Record<string, unknown> }) => unknown;
 
+/** For a property of a draft: whether one of the parties is in the state. */
+export const isIn = (parties: AnyStates, state: string): boolean => parties.some((it: AnyStates) => it.matches(state));
+
 export function edited(edits: { readonly [Name in ChartName]?: Edit }, more: object = {}): DraftDefinition {
   const changes = Object.entries(edits).map(([name, edit]) => [name, ({ redraw }: EditableMachine) => redraw(edit)]);
   return { extends: 'reference', machines: Object.fromEntries(changes), ...more };

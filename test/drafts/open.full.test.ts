@@ -33,7 +33,8 @@ describe("a property of one's own that the reference does not keep", () => {
   });
 
   test('is found by sim, and is replayed', async () => {
-    const { failures } = await simulate(STRICT_EXAMPLE_PATH, { draft, runs: 60 });
+    const { failures, text } = await simulate(STRICT_EXAMPLE_PATH, { draft, runs: 60 });
+    expect(text).not.toContain('the same schedule is safe');
     expect(failures.map(({ property }) => property)).toEqual(['steady']);
     expect((await replay(failures[0] as object, { draft })).result.verdict).toBe('STILL FAILS');
   });

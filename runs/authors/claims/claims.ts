@@ -15,7 +15,6 @@ import {
   isUnderHonestCoordinator,
 } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
-import { untakenTransitionsCaveat } from '../../../reports/proof-checks.ts';
 import type { ProverInput } from '../../../sims/prover/provable.ts';
 import type { ComparedEvidence } from '../comparison/judgment.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
@@ -27,7 +26,11 @@ import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOf
 
 export interface ClaimPlan {
   readonly theorems: readonly Theorem[];
+  /** Claims that have a line only if they are broken, and that a quick check has already seen broken. */
+  furtherTheorems?(): Promise<readonly Theorem[]>;
   readonly checks: readonly ComparisonCheck[];
+  /** Those of the checks that are left out once the change has broken a claim, since the author has to repair that first. */
+  readonly slowChecks?: readonly ComparisonCheck[];
   /** What the first searches cover of a claim, in words. */
   bounds(claim: Question): string;
   /** Why the changed draft need not keep a claim. */
@@ -65,7 +68,7 @@ export class ClaimChecks {
 
   /** Makes the check for a proof. It takes the claims whose status is among `statuses`. Pass `['proved']` to prove them again under more faults. */
   proof(
-    provableOf: (side: ComparedSide) => ProverInput,
+    provableOf: (side: ComparedSide) => Pick<ProverInput, 'settings' | 'beyond'>,
     scope: string,
     statuses: readonly QuestionStatus[] = ['open', 'cut off'],
   ): ComparisonCheck {
@@ -118,16 +121,18 @@ export async function answerClaims(
   async function onAnswers(answers: readonly ClaimJudged[]): Promise<void> {
     const brokenToo = await brokenInBaseline(answers, plan, options, known?.[BASELINE]);
     for (const answer of answers) {
-      const { name: claim, statement, property, coordinator } = answer.question as Theorem;
+      const { name: claim, statement, property, coordinator, isOwn } = answer.question as Theorem;
       const excuse = plan.excuse?.(answer.question);
-      const lostProof = lostProofOf(answer, plan);
+      // The baseline had no proof of an own property that the change could have lost.
+      const lostProof = isOwn ? undefined : lostProofOf(answer, plan);
       reportAnswer({
         claim,
         statement,
         property,
         ...(coordinator && { coordinator }),
+        ...(isOwn && { isOwn }),
         required: excuse === undefined,
-        ...findingOf(answer, plan, untakenTransitionsCaveat(written?.untakenNames)),
+        ...findingOf(answer, plan),
         ...(answer.verdict === 'broken' && { inBaseline: brokenToo.includes(answer.question) }),
         ...(lostProof && { verdict: 'passed', required: excuse === undefined, lostProof }),
         ...(excuse && { excuse }),
@@ -136,6 +141,8 @@ export async function answerClaims(
   }
   const { theorems: questions, checks, doubt } = plan;
   const mayLeaveUntaken = () => options.hasChosenFaults === true || options.acceptsUntaken === true;
+  const hasFailed = (): boolean =>
+    claims.some(({ verdict, required, inBaseline }) => verdict === 'broken' && required && inBaseline !== true);
   await judge(
     CHANGED,
     {
@@ -144,6 +151,7 @@ export async function answerClaims(
       doubtAbout: (claim) => doubt?.(claim),
       written,
       mayLeaveUntaken,
+      leavesOut: (check) => plan.slowChecks?.includes(check) === true && hasFailed(),
       onAnswers,
     },
     options,
@@ -165,25 +173,22 @@ function lostProofOf(answer: ClaimJudged, plan: ClaimPlan): string | undefined {
   return why ?? (isProofInVain ? 'it never comes up under the faults of the proof' : undefined);
 }
 
-/** `caveat` names the transitions of the draft's file that never ran. */
 function findingOf(
   answer: ClaimJudged,
   plan: ClaimPlan,
-  caveat: string | undefined,
 ): Pick<ClaimAnswer, 'verdict' | 'detail'> & Partial<ClaimAnswer> {
   const { verdict } = answer;
-  const withCaveat = (detail: string): string => (caveat === undefined ? detail : `${detail}; ${caveat}`);
   switch (answer.verdict) {
     case 'proved':
-      return { verdict, detail: withCaveat(answer.scope) };
+      return { verdict, detail: answer.scope };
     case 'passed': {
       const tooLarge = answer.tooLarge.map((scope) => scope.replace(/^with /, '')).join('; ');
       const ending = tooLarge === '' ? '' : `. Too large to search to the end within --max-states: ${tooLarge}`;
-      return { verdict, detail: withCaveat(`${answer.scopes.join('; ')}${ending}`) };
+      return { verdict, detail: `${answer.scopes.join('; ')}${ending}` };
     }
     case 'broken': {
-      const { steps, run } = answer.counterexample;
-      return { verdict, detail: run?.setting ?? '', ...(steps !== null && { steps }), ...(run && { run }) };
+      const { steps, run, why = '' } = answer.counterexample;
+      return { verdict, detail: run?.setting ?? why, ...(steps !== null && { steps }), ...(run && { run }) };
     }
     case 'undecided':
       if (answer.why === 'interruption') return { verdict, detail: 'the comparison was interrupted' };

@@ -1,21 +1,22 @@
 /**
  * Plans how the claims of the commit protocol are checked. Theorem 1 is claimed twice, and each kind of coordinator has its checks:
  *
- * | Coordinator | First searches | Then |
+ * | Coordinator | First | Then |
  * | --- | --- | --- |
- * | honest | each kind of fault, and seeded runs | a proof under the usual faults and those of the change, or else larger searches |
- * | dishonest | one or two lies | the same |
+ * | honest | seeded runs, and a search for each kind of fault | a proof under the usual faults and those of the change, or else larger searches |
+ * | dishonest | searches with one or two lies | the same |
  *
- * If a written transition is still untaken after that, the claims are proved or searched again with all faults.
+ * The larger searches for liveness take longest, so they come after both rows. If a written transition has not run in the scope of any answer after that,
+ * the claims are proved or searched again with all faults. The draft's own properties are claims too (`own-claims.ts`).
  */
 
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { withTables } from '../../../model/composite/tables-for-proof.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { property } from '../../../properties/registry.ts';
+import { isPropertyId, property } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED, type ComparedSide } from '../../../properties/results/result.ts';
-import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
+import { CLAIMS_AS_SEVERE_AS_SPLIT, COMPOSITE_THEOREMS, type Theorem } from '../../../properties/theorems.ts';
 import type { ProverInput } from '../../../sims/prover/provable.ts';
 import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
 import { allowedFaultNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
@@ -29,10 +30,13 @@ import { everyFaultOf, withEveryBudgetSetTo } from '../../../sims/systems/compos
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
+import { hasOwnPropertiesOnTables } from '../../../sims/systems/open-composite/on-tables/conditions.ts';
+import { provableOwnProperties } from '../../../sims/systems/open-composite/on-tables/proved.ts';
 import type { SeededRunsOfBothDrafts } from '../comparison/compared-runs.ts';
 import { type CompositeOptions, proverInputUnderFaults } from '../comparison/composite-options.ts';
 import { compositeSettings, hasOneComposite, needsGenericEngine } from '../comparison/composite-settings.ts';
-import { genericRuns, genericSearch } from '../comparison/generic/searches.ts';
+import { GenericRuns } from '../comparison/generic/runs.ts';
+import { genericSearch, isLivenessProperty } from '../comparison/generic/searches.ts';
 import { genericSearchSettingsOf } from '../comparison/generic/survey.ts';
 import type { PropertyPlan } from '../comparison/judgment.ts';
 import type { Pair } from '../comparison/options.ts';
@@ -43,6 +47,7 @@ import type { CompositeSetting } from '../search/setting.ts';
 import { ClaimChecks, type ClaimPlan } from './claims.ts';
 import {
   closureGroups,
+  groupOfFaultPairs,
   groupsByKindOfChild,
   groupsForFaultsOfChange,
   groupsOfCombinedFaults,
@@ -52,7 +57,8 @@ import {
   safetyGroups,
   searchScopeText,
 } from './larger-searches.ts';
-import { type ClaimSearch, type ComparisonCheck, checkOfSearches, specialisedSearch } from './search.ts';
+import { genericSearchIn, ownClaimsOf, ownIdsOfKind, ownSearchOnTables, reachabilityCheck } from './own-claims.ts';
+import { type ClaimSearch, type ComparisonCheck, checkOfSearches, NOTHING_FOUND, specialisedSearch } from './search.ts';
 
 const { atomicity, closure } = COMPOSITE_THEOREMS;
 
@@ -82,6 +88,9 @@ const LIMITS_WITHOUT_PROOF = {
   specialised: { least: 60_000, share: 0.3 },
   generic: { least: 15_000, share: 0.075 },
 } as const;
+
+/** The generic engine gets at least so many states to find the run of a violation that the specialised one has seen. */
+const STATES_FOR_KNOWN_VIOLATION = 200_000;
 
 /** The prover reads a budget of 1 as any number of faults of that kind. */
 const anyNumberOf = (faults: CompositeBounds): CompositeBounds => withEveryBudgetSetTo(faults, 1);
@@ -156,19 +165,22 @@ function faultWords(options: CompositeOptions): string {
   return `the allowed faults (${allowedFaultNames(allowed).join(', ') || 'none'})`;
 }
 
-/** Gives each setting to the engine that can run both drafts. The generic engine has one composite, and calls its check of liveness `ends`. */
+/** Gives each setting to the engine that can run both drafts. On tables, a draft's own properties have a search of their own. */
 function searchesIn(
   drafts: Pair<Draft>,
   settings: readonly CompositeSetting[],
   options: CompositeOptions,
 ): readonly ClaimSearch[] {
   if (needsGenericEngine(drafts))
-    return settings.filter(hasOneComposite).map(({ name, judgedBy, act, bounds }) => {
-      const mode = judgedBy === 'steps' ? 'search' : 'ends';
-      return genericSearch(drafts, { name, search: { act, bounds, mode, onlyOwn: false, ownFaults: false } }, options);
-    });
+    return settings.filter(hasOneComposite).map((setting) => genericSearchIn(drafts, setting, options));
   const sides = [new CompositeSystem(drafts[BASELINE]), new CompositeSystem(drafts[CHANGED])] as const;
-  return settings.map((setting) => specialisedSearch(sides, setting, options));
+  const mostStatesOfRun = Math.max(options.mostStates, STATES_FOR_KNOWN_VIOLATION);
+  const takesOwn = (setting: CompositeSetting): boolean =>
+    hasOwnPropertiesOnTables(drafts[CHANGED]) && hasOneComposite(setting) && setting.onlyActingChild === undefined;
+  return settings.flatMap((setting) => [
+    specialisedSearch(sides, setting, options),
+    ...(takesOwn(setting) ? [ownSearchOnTables(drafts, setting, options, mostStatesOfRun)] : []),
+  ]);
 }
 
 /**
@@ -190,11 +202,49 @@ function groupsWithoutProof(drafts: Pair<Draft>, options: CompositeOptions): rea
   ];
 }
 
-/** The proof, and the searches with the faults and sizes that it would have covered. */
-function beyondTheBounds(
+/** Narrows the claims that a check takes. Other checks refer to a check by its identity, so it is changed in place. */
+function restricted(check: ComparisonCheck, isTaken: (property: string) => boolean): ComparisonCheck {
+  const { takes } = check;
+  return Object.assign<ComparisonCheck, Pick<ComparisonCheck, 'takes'>>(check, {
+    takes: (claim, status) => isTaken(claim.property) && takes(claim, status),
+  });
+}
+
+const forBuiltInClaims = (check: ComparisonCheck): ComparisonCheck => restricted(check, isPropertyId);
+
+/** An own `always` must hold under every fault. Returns its proof, and the searches that take the place of that proof. */
+function checksOfOwnInvariants(drafts: Pair<Draft>, options: CompositeOptions, checks: ClaimChecks) {
+  const [, changed] = drafts;
+  if (needsGenericEngine(drafts)) return { proof: [], searches: [] };
+  const [everyFault = FAULT_FREE] = everyFaultOf(changed);
+  const { allowed } = options;
+  const faultSets =
+    allowed === undefined
+      ? [everyFault, { ...faultsOf(changed, options), logAccess: 'split' } as const]
+      : faultSetsToProve(changed, allowed);
+  const provableOf = (side: ComparedSide) =>
+    provableOwnProperties(drafts[side], proverInputUnderFaults(drafts[side], faultSets));
+  const scope = proofScopeText(allowed === undefined ? 'all faults' : faultWords(options));
+  const { settings, covers } = groupOfFaultPairs({ ...everyFault, secondCoordinator: true });
+  const searches = allowed === undefined ? [checks.larger(searchesIn(drafts, settings, options), covers)] : [];
+  const ids = ownIdsOfKind(changed, 'always');
+  const forInvariants = (check: ComparisonCheck) => restricted(check, (id) => ids.includes(id));
+  return { proof: [forInvariants(checks.proof(provableOf, scope))], searches: searches.map(forInvariants) };
+}
+
+function proofOfClaims(drafts: Pair<Draft>, options: CompositeOptions, checks: ClaimChecks): ComparisonCheck {
+  const provableOf = (side: ComparedSide): ProverInput =>
+    proverInputUnderFaults(drafts[side], faultSetsToProve(drafts[side], faultsOf(drafts[side], options)));
+  const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
+  return forBuiltInClaims(checks.proof(provableOf, `${proofScopeText(faultWords(options))}${atomicLog}`));
+}
+
+/** The searches with the faults and sizes that the proof would have covered, for the claims of one kind. */
+function searchesInPlaceOfProof(
   drafts: Pair<Draft>,
   options: CompositeOptions,
   checks: ClaimChecks,
+  kind: 'safety' | 'liveness',
 ): readonly ComparisonCheck[] {
   const { least, share } = LIMITS_WITHOUT_PROOF[needsGenericEngine(drafts) ? 'generic' : 'specialised'];
   const mostStates = Math.min(options.mostStates, Math.max(least, Math.round(share * options.mostStates)));
@@ -203,10 +253,7 @@ function beyondTheBounds(
     const searches = searchesIn(drafts, settings, hasWholeLimit ? options : { ...options, mostStates });
     larger.push({ ...checks.larger(searches, covers), widens: isWider ? larger.at(-1) : undefined });
   }
-  const provableOf = (side: ComparedSide): ProverInput =>
-    proverInputUnderFaults(drafts[side], faultSetsToProve(drafts[side], faultsOf(drafts[side], options)));
-  const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
-  return [checks.proof(provableOf, `${proofScopeText(faultWords(options))}${atomicLog}`), ...larger];
+  return larger.map((check) => restricted(check, (id) => isLivenessProperty(drafts, id) === (kind === 'liveness')));
 }
 
 /** A transition may need faults that its own event does not tell, such as a fault of another party. */
@@ -217,14 +264,17 @@ function withAllFaults(
 ): readonly ComparisonCheck[] {
   const provableOf = (side: ComparedSide): ProverInput =>
     proverInputUnderFaults(drafts[side], everyFaultOf(drafts[side]));
-  const proof = { ...checks.proof(provableOf, proofScopeText('all faults'), ['proved']), isForUntaken: true };
+  const proof = {
+    ...forBuiltInClaims(checks.proof(provableOf, proofScopeText('all faults'), ['proved'])),
+    isForUntaken: true,
+  };
   const settings = refutationSettings(drafts[CHANGED], everyFaultOf(drafts[CHANGED]), focusOf(options));
   const searches = checks.larger(refutationsIn(drafts, settings, options), 'few children and any kind of fault');
   return [proof, { ...searches, isSkipped: (soFar) => !soFar.findingsOf(proof)?.gaps?.size }];
 }
 
 const unclaimed = (draft: Draft, id: PropertyId): string | undefined =>
-  isRequired(property(id), draft) ? undefined : 'this draft does not claim it';
+  !isPropertyId(id) || isRequired(property(id), draft) ? undefined : 'this draft does not claim it';
 
 /** Returns a reason why the claim cannot pass, even if no search finds a violation. */
 function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
@@ -245,7 +295,7 @@ function whyNoProof(draft: Draft, id: PropertyId): string | undefined {
 const hasNoLog = ({ switches }: Draft): boolean => switches.profile === 'mitigation_nocdl';
 
 /** The searches that every claim about an honest coordinator must pass, and what they cover of a property. */
-function firstSearches(drafts: Pair<Draft>, runs: SeededRunsOfBothDrafts, options: CompositeOptions) {
+function firstSearches(drafts: Pair<Draft>, options: CompositeOptions) {
   const isGeneric = needsGenericEngine(drafts);
   const onlyOwnProperties = false;
   const setups = isGeneric ? genericSearchSettingsOf(drafts, options, onlyOwnProperties) : [];
@@ -256,10 +306,30 @@ function firstSearches(drafts: Pair<Draft>, runs: SeededRunsOfBothDrafts, option
       : settings.filter(({ judgedBy }) => (judgedBy === 'closure') === isClosure);
   return {
     searches: isGeneric
-      ? [...setups.map((setup) => genericSearch(drafts, setup, options)), genericRuns(drafts, options)]
-      : [...searchesIn(drafts, settings, options), runs],
-    scope: (id: string): string => `with ${searchScopeText(searchedFor(id === closure.property))}`,
+      ? setups.map((setup) => genericSearch(drafts, setup, options))
+      : searchesIn(drafts, settings, options),
+    scope: (id: string): string => `with ${searchScopeText(searchedFor(isLivenessProperty(drafts, id)))}`,
   };
+}
+
+/**
+ * The seeded runs come before all else, and a claim that they break is answered at once. On tables, the first searches take a moment and give a
+ * shortest run, so they are asked about such a claim before a seeded run is shrunk.
+ */
+function openingChecks(
+  runs: SeededRuns,
+  { searches, scope }: ReturnType<typeof firstSearches>,
+  checks: ClaimChecks,
+): readonly ComparisonCheck[] {
+  if (runs instanceof GenericRuns) return checks.first([runs.untilFirstViolation, runs], scope);
+  const forBrokenClaims = (search: ClaimSearch): ClaimSearch => ({
+    ...search,
+    async run(side, ids) {
+      const asked = side === CHANGED ? await runs.violatedAmong(side, ids) : ids;
+      return asked.length === 0 ? NOTHING_FOUND : { ...(await search.run(side, asked)), unfinished: undefined };
+    },
+  });
+  return checks.first([...searches.map(forBrokenClaims), runs], scope);
 }
 
 function searchesOfLies(dishonestDrafts: Pair<Draft>, options: CompositeOptions) {
@@ -274,21 +344,42 @@ function searchesOfLies(dishonestDrafts: Pair<Draft>, options: CompositeOptions)
   };
 }
 
-export function compositeClaimPlan(
-  drafts: Pair<Draft>,
-  runs: SeededRunsOfBothDrafts,
-  options: CompositeOptions,
-): ClaimPlan {
+export type SeededRuns = SeededRunsOfBothDrafts | GenericRuns;
+
+/** A draft's own claims come first, since its author cares most about those. */
+export const compositeClaimsOf = (draft: Draft): readonly Theorem[] => [
+  ...ownClaimsOf(draft),
+  ...Object.values(COMPOSITE_THEOREMS),
+];
+
+/** If the runs break one of the usual claims, that line comes at once, and the further claims can wait for the other rules. */
+async function furtherClaimsBrokenInRuns(changed: Draft, runs: SeededRuns): Promise<readonly Theorem[]> {
+  const claimed = (claims: readonly Theorem[]): readonly PropertyId[] =>
+    claims.map((each) => each.property as PropertyId).filter((id) => unclaimed(changed, id) === undefined);
+  const usual = claimed(compositeClaimsOf(changed));
+  const violated = await runs.violatedAmong(CHANGED, [...usual, ...claimed(CLAIMS_AS_SEVERE_AS_SPLIT)]);
+  if (violated.length === 0 || violated.some((id) => usual.includes(id))) return [];
+  const inBaseline = await runs.violatedAmong(BASELINE, violated);
+  const broken: readonly string[] = violated.filter((id) => !inBaseline.includes(id));
+  return CLAIMS_AS_SEVERE_AS_SPLIT.filter((each) => broken.includes(each.property));
+}
+
+export function compositeClaimPlan(drafts: Pair<Draft>, runs: SeededRuns, options: CompositeOptions): ClaimPlan {
   const [, changed] = drafts;
   const dishonestDrafts = [withDishonestCoordinator(drafts[BASELINE]), withDishonestCoordinator(changed)] as const;
   const whyNoLies = options.allowed?.rogueActs === 0 ? '--allow does not name the fault "rogue"' : undefined;
   const [honest, dishonest] = [new ClaimChecks(options), new ClaimChecks(options, 'dishonest')];
-  const first = firstSearches(drafts, runs, options);
+  const first = firstSearches(drafts, options);
   const lies = searchesOfLies(dishonestDrafts, options);
-  const ofLies =
-    whyNoLies === undefined
-      ? [...dishonest.first(lies.searches, lies.scope), ...beyondTheBounds(dishonestDrafts, options, dishonest)]
-      : [];
+  // If an honest coordinator already breaks Theorem 1, the answer for a dishonest one is implied.
+  const ofLies = (checks: readonly ComparisonCheck[]): readonly ComparisonCheck[] =>
+    whyNoLies === undefined ? checks.map((check) => Object.assign(check, { isSkipped: breaksAtomicity })) : [];
+  const ofInvariants = checksOfOwnInvariants(drafts, options, honest);
+  const ofLiveness = searchesInPlaceOfProof(drafts, options, honest, 'liveness');
+  const ofManyLies = searchesInPlaceOfProof(dishonestDrafts, options, dishonest, 'safety');
+  const reachable = ownIdsOfKind(changed, 'sometimes');
+  const forOthers = (checks: readonly ComparisonCheck[]) =>
+    checks.map((check) => restricted(check, (id) => !reachable.includes(id)));
   const isAboutLies = ({ coordinator }: Question): boolean => coordinator === 'dishonest';
   function excuseForLies(): string | undefined {
     if (whyNoLies !== undefined) return whyNoLies;
@@ -296,14 +387,29 @@ export function compositeClaimPlan(
     return options.trustsCoordinator ? 'you accept that' : undefined;
   }
   return {
-    theorems: Object.values(COMPOSITE_THEOREMS),
+    theorems: compositeClaimsOf(changed),
     checks: [
-      ...honest.first(first.searches, first.scope),
-      ...beyondTheBounds(drafts, options, honest),
-      // If an honest coordinator already breaks Theorem 1, the answer for a dishonest one is implied.
-      ...ofLies.map((check): ComparisonCheck => Object.assign(check, { isSkipped: breaksAtomicity })),
-      ...withAllFaults(drafts, options, honest),
+      ...forOthers(openingChecks(runs, first, honest)),
+      reachabilityCheck(reachable, [
+        runs,
+        ...first.searches,
+        ...(reachable.length === 0 ? [] : searchesWithoutProof(drafts, options).otherChildren),
+      ]),
+      ...forOthers(honest.first(first.searches, first.scope)),
+      ...ofInvariants.proof,
+      proofOfClaims(drafts, options, honest),
+      ...forOthers(searchesInPlaceOfProof(drafts, options, honest, 'safety')),
+      ...ofInvariants.searches,
+      ...ofLies([
+        ...dishonest.first(lies.searches, lies.scope),
+        proofOfClaims(dishonestDrafts, options, dishonest),
+        ...ofManyLies,
+      ]),
+      ...ofLiveness,
+      ...forOthers(withAllFaults(drafts, options, honest)),
     ],
+    slowChecks: [...ofManyLies, ...ofLiveness],
+    furtherTheorems: () => furtherClaimsBrokenInRuns(changed, runs),
     bounds: (claim) => (isAboutLies(claim) ? lies : first).scope(claim.property),
     excuse: (claim) =>
       (isAboutLies(claim) ? excuseForLies() : undefined) ?? unclaimed(changed, claim.property as PropertyId),

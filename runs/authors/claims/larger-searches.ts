@@ -93,12 +93,15 @@ export function groupsForFaultsOfChange(
 }
 
 /**
- * Two children meet all the faults. Three and four children meet only refusals to prepare, and the lies of a dishonest
+ * Two children meet all the faults. Three and four children meet few faults: refusals to prepare, and the lies of a dishonest
  * coordinator (`rogueActs`). A message need not arrive in a search for safety, so lost messages need no fault here.
  */
 export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
-  const { refusals, rogueActs } = faults;
+  const { refusals, rogueActs, logOutages } = faults;
+  // A lie may mislead one child by way of another one, while a third child posts.
+  const ofThree = alone(settingOf('steps', 3, { ...FAULT_FREE, rogueActs: 1, logOutages: 1 }));
   return [
+    ...(rogueActs > 0 && logOutages > 0 ? [{ ...ofThree, hasWholeLimit: true }] : []),
     ...withSplitAccessIfNeeded(faults, draft).map((bounds) => alone(settingOf('steps', 2, bounds))),
     ...[3, MOST_CHILDREN].map((children) =>
       alone({ ...settingOf('steps', children, { ...FAULT_FREE, refusals, rogueActs }), name: childWords(children) }),
@@ -189,4 +192,10 @@ export function refutationGroups(draft: Draft, faults: CompositeBounds): readonl
     ['2 children and one kind of fault several times', settings.filter(({ bounds }) => repeatsFault(bounds))],
   ] as const;
   return groups.flatMap(([covers, own]) => (own.length === 0 ? [] : [{ covers, settings: own }]));
+}
+
+/** A property that must hold under every fault gets a search for each two kinds of faults. */
+export function groupOfFaultPairs(faults: CompositeBounds): SettingGroup {
+  const settings = faultCombinations(faults, 2).map((bounds) => settingOf('steps', 2, bounds));
+  return { covers: '2 children and any two kinds of faults', settings };
 }

@@ -2,12 +2,13 @@
  * Checks whether a change is safe only because of our repairs of the specification. The author changes `reference`,
  * which has all repairs, but will edit a text that has none. So the change is applied again to a *reading* (a draft)
  * in which most repairs are taken back, and the two claims of atomicity are checked there. If one then fails, a
- * bisection finds a repair that the change needs. Repairs interact, so an answer holds only for the checked reading.
+ * bisection finds a repair that the change needs. The faults are the usual ones, and those under which the change runs. Repairs interact, so an answer holds only for the checked reading.
  *
  * `withSplitAccessIfNeeded` gives the faults with atomic accesses to the log, and for some drafts also with accesses in three steps. An ambiguity's `tension` says
  * what the passage of the specification leaves open.
  */
 
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { editedTables } from '../../../model/composite/machines.ts';
 import { BASIC_REPAIRS, draftNameSuffixFor, REPAIRED_SWITCHES } from '../../../model/composite/repairs.ts';
@@ -30,17 +31,26 @@ import {
   type RepairsAnswer,
   type SeparatingSchedule,
 } from '../../../properties/results/result.ts';
+import { notRunThereCaveat } from '../../../reports/proof-checks.ts';
+import { allowedFaultNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { USUAL_FAULT_BOUNDS, withSplitAccessIfNeeded } from '../../../sims/systems/composite/proved/faults.ts';
+import {
+  everyFaultOf,
+  USUAL_FAULT_BOUNDS,
+  withFaults,
+  withSplitAccessIfNeeded,
+} from '../../../sims/systems/composite/proved/faults.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { type CompositeOptions, proverInputUnderFaults } from '../comparison/composite-options.ts';
 import { needsGenericEngine } from '../comparison/composite-settings.ts';
 import { genericSearch } from '../comparison/generic/searches.ts';
 import type { Pair } from '../comparison/options.ts';
+import { proofScopeText, usualFaultsPlusText } from '../judge/faults-of-proofs.ts';
 import { judgeWithOneCheck } from '../judge/judge.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
-import { type ComparedViolation, checkOfSearches, specialisedSearch } from './search.ts';
+import type { EditedTransitionCoverage } from '../judge/written-transitions.ts';
+import { type ComparedViolation, checkOfSearches, type SearchFindings, specialisedSearch } from './search.ts';
 
 /** Reads the author's change again, on top of other values of the switches. */
 export interface DraftReloader {
@@ -48,10 +58,12 @@ export interface DraftReloader {
   readonly namedSwitches: readonly string[];
   /** `suffix` sets switches as the name of a draft does, such as `+drive_all=false`. */
   withSuffix(suffix: string): Parsed<Draft>;
+  /** Begins to track the transitions that the file has written into such a reading. */
+  writtenIn(reading: Draft): EditedTransitionCoverage;
 }
 
 type RepairFinding = Pick<RepairsAnswer, 'verdict' | 'detail' | 'needs' | 'run'>;
-type Options = Pick<CompositeOptions, 'mostStates' | 'stop' | 'pause'>;
+type Options = Pick<CompositeOptions, 'mostStates' | 'stop' | 'pause' | 'focus'>;
 
 interface Faults {
   readonly name: string;
@@ -75,6 +87,9 @@ const ONE_AT_A_TIME: readonly Faults[] = [
   { name: 'lost replies to writes', bounds: { ...FAULT_FREE, lostReplies: 'of writes' } },
 ];
 
+const faultsAlone = (names: readonly string[]): readonly Faults[] =>
+  [...new Set(names)].map((name) => ({ name, bounds: withFaults(FAULT_FREE, [name]) }));
+
 /** Ends the check early, with the reason as its message. */
 class Undecided extends Error {}
 
@@ -83,6 +98,13 @@ class RepairCheck {
   private readonly takenBack: readonly SwitchName[];
   private readonly rereading: DraftReloader;
   private readonly options: Options;
+
+  private readonly tablesOfSearches: TablesAfterRun[] = [];
+
+  private readonly noteTables = (found: SearchFindings): SearchFindings => {
+    this.tablesOfSearches.push(...(found.tables ?? []));
+    return found;
+  };
 
   constructor(changed: Draft, takenBack: readonly SwitchName[], rereading: DraftReloader, options: Options) {
     this.changed = changed;
@@ -93,13 +115,20 @@ class RepairCheck {
 
   async finding(): Promise<RepairFinding> {
     const reading = this.withoutFirst(this.takenBack.length);
-    const bothAccesses = withSplitAccessIfNeeded(ALL_TOGETHER, reading);
-    const isProved = await this.isProved(reading, bothAccesses);
+    const { focus = [] } = this.options;
+    const together = withSplitAccessIfNeeded(withFaults(ALL_TOGETHER, focus), reading);
+    const faultsText = ['the usual faults and refusals', ...focus].join(' + ');
+    const usualProof = await this.proofOf(reading, together, faultsText);
+    const missesChange = usualProof !== undefined && usualProof.notRun.length > 0;
+    const proof = missesChange ? await this.proofOf(reading, everyFaultOf(reading), 'all faults') : usualProof;
     // With all faults together, a search of the generic engine would not end.
     const isGeneric = needsGenericEngine([this.changed, reading]);
-    const together = isGeneric ? [] : bothAccesses;
-    const searches = [...ONE_AT_A_TIME, ...together.map((bounds) => ({ name: 'the usual faults together', bounds }))];
-    for (const faults of isProved ? [] : searches) {
+    const searches = [
+      ...faultsAlone(missesChange ? everyFaultOf(reading).flatMap(allowedFaultNames) : focus),
+      ...ONE_AT_A_TIME,
+      ...(isGeneric ? [] : together.map((bounds) => ({ name: `${usualFaultsPlusText(focus)} together`, bounds }))),
+    ];
+    for (const faults of proof === undefined ? searches : []) {
       const violation = await this.violationIn([this.changed, reading], faults, CLAIMS);
       if (violation !== undefined) return this.neededRepair(reading, faults, violation);
     }
@@ -109,12 +138,15 @@ class RepairCheck {
       throw new Undecided(
         `the file replaces the chart of "${fixedChart}", so no repair can be taken back in that chart`,
       );
-    if (isProved)
-      return { verdict: 'proved', detail: 'for any number of children, under the usual faults and refusals' };
-    return {
-      verdict: 'passed',
-      detail: `with 2 children, under the usual faults and refusals${isGeneric ? ', one kind at a time' : ''}`,
-    };
+    if (proof?.notRun.length === 0) return { verdict: 'proved', detail: proof.scope };
+    // Taking one repair back may have disabled the change, which would hide that the change needs another one.
+    if (proof !== undefined) throw new Undecided(notRunThereCaveat(proof.notRun));
+    const scope = `with 2 children, under ${faultsText}${isGeneric ? ', one kind at a time' : ''}`;
+    const notRun = this.rereading
+      .writtenIn(reading)
+      .namesNotTakenBy({ tables: this.tablesOfSearches, isOfSearches: true });
+    if (notRun.length > 0) throw new Undecided(notRunThereCaveat(notRun));
+    return { verdict: 'passed', detail: scope };
   }
 
   /** Returns the changed draft with the first `count` repairs taken back, that is, set as in `published`. */
@@ -124,10 +156,21 @@ class RepairCheck {
     return draft.value;
   }
 
-  private async isProved(reading: Draft, faults: readonly CompositeBounds[]): Promise<boolean> {
-    const proof = proofCheck((draft: Draft) => proverInputUnderFaults(draft, faults));
-    const { answers } = await judgeWithOneCheck(reading, proof, CLAIMS, this.options);
-    return answers.every(({ verdict }) => verdict === 'proved');
+  /** Undefined unless both claims are proved. */
+  private async proofOf(reading: Draft, faults: readonly CompositeBounds[], faultsText: string) {
+    const check = {
+      ...proofCheck((draft: Draft) => proverInputUnderFaults(draft, faults)),
+      scope: () => proofScopeText(faultsText),
+    };
+    const { answers } = await judgeWithOneCheck(
+      reading,
+      check,
+      CLAIMS,
+      this.options,
+      this.rereading.writtenIn(reading),
+    );
+    const proved = answers.filter((answer) => answer.verdict === 'proved');
+    return proved.length === answers.length ? proved[0] : undefined;
   }
 
   /** Searches the second draft of the pair. A report shows beside the violation what the first draft does. */
@@ -150,7 +193,7 @@ class RepairCheck {
         );
     const { answers } = await judgeWithOneCheck<ComparedSide, ComparedViolation>(
       CHANGED,
-      checkOfSearches('search', [search]),
+      checkOfSearches('search', [{ ...search, run: (...given) => search.run(...given).then(this.noteTables) }]),
       claims,
       this.options,
     );
@@ -204,7 +247,7 @@ export async function repairsAnswer(
   changed: Draft,
   claims: readonly ClaimAnswer[],
   rereading: DraftReloader,
-  { mostStates, stop, pause, show }: CompositeOptions,
+  { mostStates, stop, pause, show, focus = [] }: CompositeOptions,
 ): Promise<RepairsAnswer | undefined> {
   const keepsClaim = (id: string): boolean =>
     claims.some((answer) => answer.property === id && isUnderHonestCoordinator(answer) && isKept(answer));
@@ -224,6 +267,7 @@ export async function repairsAnswer(
     const check = new RepairCheck(changed, reading.takenBack, rereading, {
       mostStates,
       stop,
+      focus,
       ...(pause && { pause }),
     });
     return { ...reading, ...(await check.finding()) };

@@ -29,9 +29,13 @@ export interface SearchFindings {
   readonly exercised: readonly string[];
   /** Why the search is incomplete, and so cannot pass the properties that it has not found violated. */
   readonly unfinished?: string | undefined;
+  /** These properties may be violated, although no run shows it. They cannot pass, even if the search need not end. */
+  readonly suspected?: readonly string[];
   /** The transition tables of the machines, which record the transitions that the search has taken. */
   readonly tables?: readonly TablesAfterRun[];
 }
+
+export const NOTHING_FOUND: SearchFindings = { violations: [], exercised: [] };
 
 export interface ClaimSearch {
   readonly name: string;
@@ -107,6 +111,7 @@ export function checkOfSearches(
     const exercised: string[] = [];
     const tables: TablesAfterRun[] = [];
     const gaps = new Map<string, string>();
+    const doubts = new Map<string, string>();
     const ended: ClaimSearch[] = [];
     const isOpen = (id: string): boolean => !counterexamples.some(({ property }) => property === id);
     for (const search of searches) {
@@ -116,12 +121,14 @@ export function checkOfSearches(
       const found = await search.run(side, asked);
       counterexamples.push(...found.violations.map((each) => ({ ...each, property: each.run.property, search })));
       exercised.push(...found.exercised);
+      for (const id of found.suspected ?? [])
+        doubts.set(id, `the search "${search.name}" violates it, but the run was not found: ${TOO_MANY_STATES}`);
       if (found.unfinished === undefined) ended.push(search);
       tables.push(...(found.tables ?? []));
       for (const id of found.unfinished === undefined ? [] : asked.filter(isOpen))
         if (!gaps.has(id)) gaps.set(id, `the search "${search.name}" did not end: ${found.unfinished}`);
     }
-    return { counterexamples, exercised, tables, gaps };
+    return { counterexamples, exercised, tables, gaps, doubts };
   }
   return { role, run };
 }

@@ -60,7 +60,7 @@ export async function compareDrafts(
     ? differenceOf(judgments, plan.properties.properties)
     : { ...differenceOf(judgments, idsOf(broken)), settings: [] };
 
-  const further = brokenFurtherClaims(difference);
+  const further = brokenFurtherClaims(difference).filter((each) => !idsOf(answered.claims).includes(each.property));
   const hasRun = answered.claims.some(({ isRunShown }) => isRunShown);
   const hasProofs = plan.properties.provableOf !== undefined;
   const result = {
@@ -91,16 +91,18 @@ async function judgeClaims(
   if (preventsEveryCommit) options.onNoCommit?.();
 
   const written = plan.written ?? new EditedTransitionCoverage(change.transitions, change.unreachable);
-  const claims = withFirstBrokenClaimMarked(
-    await answerClaims(plan.claims, options, written, known),
-    plan.claims.theorems,
-  );
+  const theorems = [...plan.claims.theorems, ...((await plan.claims.furtherTheorems?.()) ?? [])];
+  const answers = await answerClaims({ ...plan.claims, theorems }, options, written, known);
+  const claims = withFirstBrokenClaimMarked(answers, theorems);
   // The searches end early once every claim of safety is broken, and then show nothing about what can be reached.
   const isSomeClaimUnbroken =
     !options.stop() &&
     claims.some(
       (claim) =>
-        isUnderHonestCoordinator(claim) && claim.verdict !== 'broken' && property(claim.property).kind === 'safety',
+        isUnderHonestCoordinator(claim) &&
+        !claim.isOwn &&
+        claim.verdict !== 'broken' &&
+        property(claim.property).kind === 'safety',
     );
   const repairs = await plan.repairs?.(claims);
   return {
@@ -128,6 +130,7 @@ async function judgeBoth(
     plan,
     {
       proves: isOther,
+      isAnswered: (id) => claims.some((claim) => claim.isOwn && claim.property === id),
       refutes: isOtherAndClaimed,
       searchesOpen: (id) => !hasFailed && isOtherAndClaimed(id),
       repeatsSurveys: options.comparesProofs && !claims.some((claim) => claim.required && claim.verdict === 'broken'),

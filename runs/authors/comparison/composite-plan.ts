@@ -17,6 +17,7 @@ import {
   compositeClaimPlan,
   preventsEveryCommit,
   proverInputOf,
+  type SeededRuns,
   searchesWithoutProof,
 } from '../claims/composite-claims.ts';
 import { type DraftReloader, repairsAnswer } from '../claims/repairs.ts';
@@ -24,7 +25,7 @@ import { SeededRunsOfBothDrafts } from './compared-runs.ts';
 import type { ComparisonPlan } from './comparison.ts';
 import type { CompositeOptions } from './composite-options.ts';
 import { compositeSettings, needsGenericEngine } from './composite-settings.ts';
-import { genericRuns } from './generic/searches.ts';
+import { GenericRuns } from './generic/runs.ts';
 import { genericSurvey } from './generic/survey.ts';
 import { writtenHandlersOf } from './generic/written-handlers.ts';
 import type { PropertyPlan } from './judgment.ts';
@@ -41,7 +42,9 @@ export function compositePlan(
   rereading?: DraftReloader,
 ): ComparisonPlan {
   const [baseline, changed] = drafts;
-  const seededRuns = new SeededRunsOfBothDrafts(runner, drafts, options);
+  const seededRuns = needsGenericEngine(drafts)
+    ? new GenericRuns(drafts, options)
+    : new SeededRunsOfBothDrafts(runner, drafts, options);
   return {
     about: { drafts: [baseline.name, changed.name], children: options.children },
     preventsEveryCommit: () => preventsEveryCommit(drafts, options),
@@ -60,7 +63,7 @@ export const ownPropertiesOf = (drafts: Pair<Draft>): readonly string[] => [
 function propertyPlan(
   runner: JobRunner,
   drafts: Pair<Draft>,
-  seededRuns: SeededRunsOfBothDrafts,
+  seededRuns: SeededRuns,
   options: CompositeOptions,
 ): PropertyPlan {
   const own = ownPropertiesOf(drafts);
@@ -75,7 +78,7 @@ function propertyPlan(
       genericFor(id)?.isClaimed(side, id) ?? isRequired(property(id as PropertyId), drafts[side]),
     whyUnjudged: (side, id) => genericFor(id)?.whyUnjudged(side, id),
     surveys: [...(isGeneric ? [] : [surveyOfTables(runner, drafts, options)]), ...(generic ? [generic] : [])],
-    seededRuns: isGeneric ? genericRuns(drafts, options) : seededRuns,
+    seededRuns,
     provableOf: (side) => proverInputOf(drafts[side], options),
     ...searchesWithoutProof(drafts, options),
   };

@@ -54,6 +54,8 @@ export interface DraftJudgment {
 /** Says which properties get the costly checks. `proves` selects those to prove, and `refutes` those to search for a counterexample after a failed proof. */
 export interface CostlyCheckSelection {
   proves(property: string): boolean;
+  /** Whether the checks of the claims have done all that a survey would. */
+  isAnswered?(property: string): boolean;
   refutes(property: string): boolean;
   /** Whether the properties that the prover does not take get the searches with other children and faults. */
   searchesOpen(property: string): boolean;
@@ -72,7 +74,7 @@ export async function judgeDraft(
   known: ComparedEvidence,
   options: ComparisonOptions,
 ): Promise<DraftJudgment> {
-  const surveys = plan.surveys.map(surveyCheck);
+  const surveys = plan.surveys.map((survey) => surveyCheck(survey, effort));
   const repeats = effort.repeatsSurveys ? plan.surveys.map((each, index) => repeatCheck(each, surveys[index])) : [];
   const provable = options.comparesProofs ? plan.provableOf?.(side) : undefined;
   const withoutProof = checksWithoutProof(plan, effort, options);
@@ -112,9 +114,9 @@ export async function judgeDraft(
 }
 
 /** A survey also takes the properties that are already broken, since it finds shortest counterexamples. */
-const surveyCheck = (survey: Survey): SurveyCheck => ({
+const surveyCheck = (survey: Survey, { isAnswered }: CostlyCheckSelection): SurveyCheck => ({
   role: 'search',
-  takes: ({ property }) => survey.checks(property),
+  takes: ({ property }) => survey.checks(property) && isAnswered?.(property) !== true,
   run: (side, properties) => survey.run(side, properties, []),
 });
 

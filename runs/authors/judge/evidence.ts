@@ -6,6 +6,8 @@
  * earlier search covers it.
  */
 
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
+import { notRunThereCaveat, untakenTransitionsCaveat } from '../../../reports/proof-checks.ts';
 import type {
   CheckFindings,
   FailedProof,
@@ -16,12 +18,24 @@ import type {
   QuestionStatus,
   WhyUndecided,
 } from './plan.ts';
+import type { TablesBehindAnswer } from './written-transitions.ts';
 
 /** The reasons from outside the checks that keep a property from passing: the plan's doubt, an untaken transition, or an interruption. */
 export interface ReasonsNotToPass {
   readonly doubt: string | undefined;
   readonly untaken: string | undefined;
   readonly isInterrupted: boolean;
+}
+
+/** `notRun` names the written transitions that the checks behind an answer have not taken, and `neverRan` those that no check has. */
+export interface UntakenTransitions {
+  readonly notRun: readonly string[];
+  readonly neverRan: readonly string[];
+}
+
+function caveatsOf({ notRun, neverRan }: UntakenTransitions): readonly string[] {
+  const runElsewhere = notRun.filter((name) => !neverRan.includes(name));
+  return [notRunThereCaveat(runElsewhere) ?? [], untakenTransitionsCaveat(neverRan) ?? []].flat();
 }
 
 export class Evidence<Draft, Shown extends JudgedCounterexample> {
@@ -36,6 +50,9 @@ export class Evidence<Draft, Shown extends JudgedCounterexample> {
   /** Each search that has taken the question, with whether it has ended. */
   private readonly searches = new Map<PlannedCheck<Draft, Shown>, boolean>();
 
+  private tablesOfProof: readonly TablesAfterRun[] = [];
+  private readonly tablesOfSearches: TablesAfterRun[] = [];
+
   constructor(property: string) {
     this.property = property;
   }
@@ -48,8 +65,19 @@ export class Evidence<Draft, Shown extends JudgedCounterexample> {
     return this.failedProof === undefined ? 'open' : 'unproved';
   }
 
+  /** Undefined if the question is broken, has had no check yet, or is answered by one run. */
+  get tablesBehindAnswer(): TablesBehindAnswer | undefined {
+    const hasWitness = [...this.searches.keys()].some(({ isWitness }) => isWitness);
+    if (!this.isChecked || this.violation !== undefined || hasWitness) return undefined;
+    const isOfSearches = this.proof === undefined;
+    return { tables: isOfSearches ? this.tablesOfSearches : this.tablesOfProof, isOfSearches };
+  }
+
   /** A later proof has other faults, and a later counterexample was sought because it is shorter. So each replaces the earlier one. */
-  add(by: PlannedCheck<Draft, Shown>, { counterexamples = [], exercised = [], gaps }: CheckFindings<Shown>): void {
+  add(
+    by: PlannedCheck<Draft, Shown>,
+    { counterexamples = [], exercised = [], gaps, doubts, tables = [] }: CheckFindings<Shown>,
+  ): void {
     const { property } = this;
     const counterexample = counterexamples.find((each) => each.property === property);
     const gap = gaps?.get(property);
@@ -59,17 +87,25 @@ export class Evidence<Draft, Shown extends JudgedCounterexample> {
     if (by.role === 'proof') {
       // The proof under fewer faults still covers the searches that it has replaced.
       this.isExercisedInSearch ||= this.proof !== undefined;
+      this.tablesOfProof = tables;
       this.failedProof = gap === undefined ? undefined : { by, obstacle: gap };
       this.proof = gap === undefined && isExercised ? by : undefined;
       return;
     }
     this.searches.set(by, gap === undefined);
+    this.tablesOfSearches.push(...tables);
     this.isExercisedInSearch ||= isExercised;
     if (by.repeats !== undefined) this.limits.delete(by.repeats);
-    if (by.role === 'search' && gap !== undefined) this.limits.set(by, gap);
+    const limit = doubts?.get(property) ?? (by.role === 'search' ? gap : undefined);
+    if (limit !== undefined) this.limits.set(by, limit);
   }
 
-  answer(question: Question, { doubt, untaken, isInterrupted }: ReasonsNotToPass): JudgeAnswer<Draft, Shown> {
+  /** The scope of a kept claim says which written transitions did not run there, so that no caller can print the one without the other. */
+  answer(
+    question: Question,
+    { doubt, untaken, isInterrupted }: ReasonsNotToPass,
+    transitions: UntakenTransitions,
+  ): JudgeAnswer<Draft, Shown> {
     const { violation, proof, failedProof } = this;
     const [limit] = this.limits.values();
     const undecided = (why: WhyUndecided, detail = '') =>
@@ -84,8 +120,22 @@ export class Evidence<Draft, Shown extends JudgedCounterexample> {
       return undecided(this.isChecked ? 'never comes up' : 'no check');
     }
     if (untaken !== undefined) return undecided('untaken transition', untaken);
-    if (proof !== undefined) return { question, verdict: 'proved', scope: proof.scope?.(question.property) ?? '' };
-    return { question, verdict: 'passed', scopes: this.scopes(true), tooLarge: this.scopes(false), failedProof };
+    const { notRun } = transitions;
+    const caveats = caveatsOf(transitions);
+    if (proof !== undefined)
+      return {
+        question,
+        verdict: 'proved',
+        scope: [proof.scope?.(question.property) ?? [], caveats].flat().join('; '),
+        notRun,
+      };
+    return {
+      question,
+      verdict: 'passed',
+      scopes: [...this.scopes(true), ...caveats],
+      tooLarge: this.scopes(false),
+      failedProof,
+    };
   }
 
   /** The scopes of the searches that have ended, or of those that have not. A search that a wider one covers is left out. */

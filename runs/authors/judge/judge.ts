@@ -2,7 +2,7 @@
  * Runs the checks of a plan in order, and combines what the prover, the model checker and seeded runs find into an answer for each property. `Shown` is the
  * type of the command's counterexamples. `plan.written` tracks which transitions of the draft's file the checks have taken.
  *
- * A check that `isIndispensable` runs even after an interruption. One that `isForUntaken` runs only while such a transition is untaken, and one that `widens`
+ * A check that `isIndispensable` runs even after an interruption. One that `isForUntaken` runs only while such a transition is in the scope of no answer, and one that `widens`
  * an earlier check only if that has ended. A finding's `gaps` say why properties are not settled, and `standing` is a question's status so far.
  */
 
@@ -18,6 +18,7 @@ import type {
   QuestionStatus,
   StopAndProgressCallbacks,
 } from './plan.ts';
+import type { EditedTransitionCoverage } from './written-transitions.ts';
 
 /** Every question gets one answer, also after an interruption. `known` has what earlier plans have shown of the draft, and this one adds to it. */
 export async function judge<Draft, Shown extends JudgedCounterexample>(
@@ -74,7 +75,8 @@ class JudgmentInProgress<Draft, Shown extends JudgedCounterexample> implements J
   async answerWhatIsFinal(later: readonly PlannedCheck<Draft, Shown>[]): Promise<void> {
     const { plan, control } = this;
     const untaken = this.untakenText();
-    const possible = later.filter(({ isForUntaken }) => isForUntaken !== true || untaken !== undefined);
+    const needsMoreFaults = later.some(({ isForUntaken }) => isForUntaken) && this.needsMoreFaults();
+    const possible = later.filter(({ isForUntaken }) => isForUntaken !== true || needsMoreFaults);
     const isFinal = (question: Question, status: QuestionStatus): boolean => {
       const waitsForTransitions = untaken !== undefined && status !== 'broken' && later.length > 0;
       return !waitsForTransitions && !possible.some((check) => check.takes(question, status));
@@ -82,7 +84,11 @@ class JudgmentInProgress<Draft, Shown extends JudgedCounterexample> implements J
     const answers = this.unanswered()
       .filter(([question, { standing }]) => isFinal(question, standing))
       .map(([question, evidence]) =>
-        evidence.answer(question, { doubt: plan.doubtAbout?.(question), untaken, isInterrupted: control.stop() }),
+        evidence.answer(
+          question,
+          { doubt: plan.doubtAbout?.(question), untaken, isInterrupted: control.stop() },
+          { notRun: this.notRunFor(evidence) ?? [], neverRan: plan.written?.untakenNames ?? [] },
+        ),
       );
     this.answers.push(...answers);
     if (answers.length > 0) await plan.onAnswers?.(answers);
@@ -96,7 +102,26 @@ class JudgmentInProgress<Draft, Shown extends JudgedCounterexample> implements J
     const hasEnded = (earlier: object): boolean =>
       this.findings.has(earlier) && !this.findings.get(earlier)?.gaps?.size;
     if (this.control.stop() || (check.widens !== undefined && !hasEnded(check.widens))) return true;
-    return (check.isForUntaken === true && this.untakenText() === undefined) || check.isSkipped?.(this) === true;
+    if (this.plan.leavesOut?.(check) === true && this.untakenText() === undefined) return true;
+    return (check.isForUntaken === true && !this.needsMoreFaults()) || check.isSkipped?.(this) === true;
+  }
+
+  /** The written transitions that the checks behind the question's answer have not taken. Undefined if the question is broken or unchecked. */
+  private notRunFor({ tablesBehindAnswer }: Evidence<Draft, Shown>): readonly string[] | undefined {
+    return tablesBehindAnswer && this.plan.written?.namesNotTakenBy(tablesBehindAnswer);
+  }
+
+  /** Whether some written transition has not run at all, or only in searches that the proofs have replaced in every answer. */
+  private needsMoreFaults(): boolean {
+    if (this.plan.mayLeaveUntaken?.(this) === true) return false;
+    if (this.untakenText() !== undefined) return true;
+    let inNoAnswer: readonly string[] | undefined;
+    for (const evidence of this.evidence.values()) {
+      const notRun = this.notRunFor(evidence);
+      if (notRun !== undefined) inNoAnswer = notRun.filter((name) => inNoAnswer?.includes(name) ?? true);
+      if (inNoAnswer?.length === 0) return false;
+    }
+    return inNoAnswer !== undefined;
   }
 
   /** Undefined if no untaken transition keeps a property from passing. */
@@ -105,16 +130,21 @@ class JudgmentInProgress<Draft, Shown extends JudgedCounterexample> implements J
   }
 }
 
-/** Asks one check alone, whatever conditions it has in another plan. */
+/** Asks one check alone, whatever conditions it has in another plan. An answer that is to be printed needs `written`. */
 export function judgeWithOneCheck<Draft, Shown extends JudgedCounterexample>(
   draft: Draft,
   check: Pick<PlannedCheck<Draft, Shown>, 'role' | 'scope' | 'run'>,
   properties: readonly string[],
   control: StopAndProgressCallbacks,
+  written?: EditedTransitionCoverage,
 ): Promise<Judgment<Draft, Shown>> {
   const { role, scope, run } = check;
   const questions = properties.map((property) => ({ property }));
-  return judge(draft, { questions, checks: [{ role, scope, run, takes: () => true }] }, control);
+  return judge(
+    draft,
+    { questions, checks: [{ role, scope, run, takes: () => true }], written, mayLeaveUntaken: () => true },
+    control,
+  );
 }
 
 /**

@@ -28,6 +28,8 @@ export interface CheckFindings<Shown extends JudgedCounterexample> {
   readonly exercised?: readonly string[];
   /** Why the check does not settle a property: the limit that a search has met, or what blocks a proof. */
   readonly gaps?: ReadonlyMap<string, string>;
+  /** Why a property cannot pass, although the check has no counterexample and need not end. */
+  readonly doubts?: ReadonlyMap<string, string>;
   /** The machines' tables, which record the transitions that the check has taken. */
   readonly tables?: readonly TablesAfterRun[];
 }
@@ -48,8 +50,10 @@ export interface PlannedCheck<
   readonly widens?: object | undefined;
   /** The check finishes this earlier search, so the limit that the earlier one has met no longer counts. */
   readonly repeats?: object | undefined;
-  /** The check has further faults, and is tried only if a written transition is still untaken. */
+  /** The check has further faults, and is tried only if a written transition has not run in the scope of any answer. */
   readonly isForUntaken?: boolean;
+  /** The check looks for one run that shows the property, so its answer depends on no other transition. */
+  readonly isWitness?: boolean;
   isSkipped?(soFar: ChecksSoFar<Shown>): boolean;
   /** The command needs the check's figures, so the check begins even after an interruption. */
   readonly isIndispensable?: boolean;
@@ -71,6 +75,8 @@ export interface Plan<Draft, Shown extends JudgedCounterexample> {
   readonly written?: EditedTransitionCoverage | undefined;
   /** By default, nothing is proved or passed while a written transition is untaken. */
   mayLeaveUntaken?(soFar: ChecksSoFar<Shown>): boolean;
+  /** Whether the command can do without a check, given the answers so far. It still runs while a written transition is untaken. */
+  leavesOut?(check: PlannedCheck<Draft, Shown>): boolean;
   /** Receives the answers that no later check can change, as soon as they are known. */
   onAnswers?(answers: readonly JudgeAnswer<Draft, Shown>[]): Promise<void>;
 }
@@ -100,7 +106,12 @@ export type WhyUndecided =
   'doubt' | 'limit' | 'interruption' | 'untaken transition' | 'no proof' | 'never comes up' | 'no check';
 
 export type JudgeAnswer<Draft, Shown extends JudgedCounterexample> = { readonly question: Question } & (
-  | { readonly verdict: 'proved'; readonly scope: string }
+  | {
+      readonly verdict: 'proved';
+      readonly scope: string;
+      /** The written transitions that the proof has not taken. `scope` names them too. */
+      readonly notRun: readonly string[];
+    }
   | {
       readonly verdict: 'passed';
       /** The scopes of the searches that have ended, and of the extra searches that have not. */

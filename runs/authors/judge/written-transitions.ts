@@ -34,9 +34,22 @@ const needNotBeTaken = ({ machine, trigger }: OutlineChange): boolean =>
 const nameOf = ({ machine, from, trigger, guard }: OutlineChange): string =>
   `${machine} in ${from} on ${trigger}${guard === '' ? '' : ` if ${guard}`}`;
 
+/** The tables of the proof on which an answer rests, or else those of its searches. */
+export interface TablesBehindAnswer {
+  readonly tables: readonly TablesAfterRun[];
+  readonly isOfSearches: boolean;
+}
+
+function notTakenIn(tables: TablesAfterRun, transitions: readonly OutlineChange[]): readonly OutlineChange[] {
+  if (transitions.length === 0) return transitions;
+  const usedRows = new Set(MACHINE_KINDS.flatMap((kind) => tables[kind] ?? []).flatMap(rowsUsedIn));
+  return transitions.filter(({ rows = [] }) => !rows.some((row) => usedRows.has(row)));
+}
+
 export class EditedTransitionCoverage {
   /** The file has written no transition, not even one that it declares unreachable. */
   readonly isEmpty: boolean;
+  private readonly all: readonly OutlineChange[];
   private remaining: readonly OutlineChange[];
   private readonly isTakenWithoutTable: (transition: OutlineChange) => boolean;
 
@@ -56,7 +69,8 @@ export class EditedTransitionCoverage {
     // Only a transition that a file has written has rows.
     const written = transitions.filter(({ rows }) => rows !== undefined);
     this.isEmpty = written.length === 0;
-    this.remaining = written.filter((each) => !isDeclared(each) && !needNotBeTaken(each));
+    this.all = written.filter((each) => !isDeclared(each) && !needNotBeTaken(each));
+    this.remaining = this.all;
   }
 
   /** All that a file has written, given the outlines of the machines that it edits. */
@@ -65,9 +79,17 @@ export class EditedTransitionCoverage {
   }
 
   note(tables: TablesAfterRun): void {
-    if (this.remaining.length === 0) return;
-    const usedRows = new Set(MACHINE_KINDS.flatMap((kind) => tables[kind] ?? []).flatMap(rowsUsedIn));
-    this.remaining = this.remaining.filter(({ rows = [] }) => !rows.some((row) => usedRows.has(row)));
+    this.remaining = notTakenIn(tables, this.remaining);
+  }
+
+  /** Names the transitions that no check behind one answer has taken. The generic engine's searches have no tables, and count together. */
+  namesNotTakenBy({ tables, isOfSearches }: TablesBehindAnswer): readonly string[] {
+    const candidates = this.all.filter((each) => !(isOfSearches && this.isTakenWithoutTable(each)));
+    return [
+      ...new Set(
+        tables.reduce((rest, each) => notTakenIn(each, rest), candidates as readonly OutlineChange[]).map(nameOf),
+      ),
+    ];
   }
 
   get untaken(): readonly OutlineChange[] {

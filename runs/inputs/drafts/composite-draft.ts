@@ -141,7 +141,6 @@ export function compileCompositeDraft(
   if (!isOpen && !keepsCharts) return answer;
   const draft = draftOf(definition, closed.machines, path, more, added);
   /** This call builds the parties of the added roles, and throws if a role is wrong. */
-  // Making the parties throws what is wrong with the added roles.
   if (draft.ok) compositeModel({ ...draft.value, open }, { act: plainAct(2), bounds: FAULT_FREE, mode: 'run' });
   return { ...answer, open };
 }

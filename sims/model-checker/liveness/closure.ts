@@ -13,6 +13,7 @@ import { stepName } from '../counterexamples/step-words.ts';
 import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
 import { type InterruptibleWork, withCountAsProgress, withReportsConverted } from '../slices.ts';
 import type { StateVector } from '../state/state-vector.ts';
+import { NO_ANSWER } from '../successors/outcome-faults.ts';
 import { StateSpace } from '../successors/state-space.ts';
 import type { Successor } from '../successors/successors.ts';
 import { findFairLasso } from './fair-cycles.ts';
@@ -155,7 +156,10 @@ function* checkingGraph(
         ? null
         : {
             stem: pathOfSteps(space, [...begun, ...lasso.stem], nameOf),
-            loop: lasso.loop.map((step) => stepName(step, nameOf)),
+            loop: lasso.loop.map(
+              (step) =>
+                `${stepName(step, nameOf)}${step.outcomeFaults === NO_ANSWER ? ', and the log does not answer' : ''}`,
+            ),
           },
     states: graph.states.length,
   };

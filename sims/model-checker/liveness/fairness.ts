@@ -6,6 +6,7 @@
 
 import { isTimerActionOf } from '../successors/action.ts';
 import { NO_MESSAGE_TYPES } from '../successors/message-types.ts';
+import { outlastsFaults } from '../successors/outcome-faults.ts';
 import type { Successor } from '../successors/successors.ts';
 
 /** A5, A6 and A7 are assumptions of the draft's Theorem 2. */
@@ -50,7 +51,7 @@ export function remainsPossible({ isFault, name }: Successor, fairness: Fairness
 /** Whether a fair path may take this step infinitely often. Under A6, the log's answers may not be lost for ever. */
 export function mayRepeatForEver(step: Successor, fairness: Fairness): boolean {
   const isAnswerOwed = fairness.A6 && (step.child === null || fairness.owesNoAnswer !== true);
-  return remainsPossible(step, fairness) && !(step.isUnanswered && isAnswerOwed);
+  return remainsPossible(step, fairness) && outlastsFaults(step.outcomeFaults, isAnswerOwed);
 }
 
 /** Whether the assumptions say anything about the step's action. `isA7InForce` says that A7 is assumed and has not expired. */

@@ -4,6 +4,7 @@
  * By default a delivered message stays in the network. Delivering it to a machine that ignores it would change nothing, so
  * that is no action. With `delivery: 'once'`, a delivery consumes the message, so it is an action in that case too.
  */
+
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { CompositeMessage } from '../../../model/outputs.ts';
 import { ABOUT_CHILD, NOT_OBSERVED } from '../observer.ts';
@@ -11,7 +12,8 @@ import { getOrCompute } from '../state/interner.ts';
 import { type Action, deliveryName, headName, plainAction } from './action.ts';
 import type { FaultBudgets } from './faults.ts';
 import { isIgnored, type Machines } from './machines.ts';
-import { type PartialStep, withFollowUp, withLocal } from './partial-step.ts';
+import { OTHER_FAULT } from './outcome-faults.ts';
+import { type PartialStep, withFollowUp, withLocal, withOutcomeFault } from './partial-step.ts';
 import type { Reactions } from './reactions.ts';
 
 const IS_FAULT = true;
@@ -52,7 +54,13 @@ export class NetworkActions {
         );
         const isHandled = !local.down && !isIgnored(machines.child, local.child, event);
         if (!isHandled && !consumesMessages) continue;
-        actions.push({ name, results: isHandled ? this.childReceives(step, event) : [step], isFault: false, delivers });
+        const arrived = machines.assembly.isFaultyArrival?.(eventObject) ? withOutcomeFault(step, OTHER_FAULT) : step;
+        actions.push({
+          name,
+          results: isHandled ? this.childReceives(arrived, event) : [step],
+          isFault: false,
+          delivers,
+        });
       }
     }
     return actions;

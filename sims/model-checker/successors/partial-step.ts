@@ -4,6 +4,7 @@
  *
  * The copies list every field instead of using a spread. That gives them all one shape, which is several times faster.
  */
+
 import type { RoleStep } from '../../../model/composite/called-roles.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
@@ -12,6 +13,7 @@ import { headOfParty, type ObservedParty, type RecordedObservation } from '../ob
 import type { CompositeState, GlobalState, HeadState, LocalState } from '../state/state.ts';
 import type { FollowUp } from './follow-ups.ts';
 import { type Guard, NO_GUARD } from './guard.ts';
+import { NO_ANSWER, NO_OUTCOME_FAULT, type OutcomeFaults } from './outcome-faults.ts';
 import { type TransitionId, transitionId } from './transition-id.ts';
 
 export interface PartialStep {
@@ -32,8 +34,7 @@ export interface PartialStep {
   readonly lengthToViolation: number;
   readonly observations: readonly RecordedObservation[];
   readonly transitions: readonly TransitionId[];
-  /** A fault has kept the log's answer from the caller. A log that answers "unknown" by itself does not count. */
-  readonly isUnanswered: boolean;
+  readonly outcomeFaults: OutcomeFaults;
 }
 
 export const beginStep = (global: GlobalState, local: LocalState, composite: number): PartialStep => ({
@@ -48,7 +49,7 @@ export const beginStep = (global: GlobalState, local: LocalState, composite: num
   lengthToViolation: 0,
   observations: [],
   transitions: [],
-  isUnanswered: false,
+  outcomeFaults: NO_OUTCOME_FAULT,
 });
 
 export const withStepFields = (step: PartialStep, change: Partial<PartialStep>): PartialStep => ({
@@ -63,7 +64,7 @@ export const withStepFields = (step: PartialStep, change: Partial<PartialStep>):
   lengthToViolation: change.lengthToViolation ?? step.lengthToViolation,
   observations: change.observations ?? step.observations,
   transitions: change.transitions ?? step.transitions,
-  isUnanswered: change.isUnanswered ?? step.isUnanswered,
+  outcomeFaults: change.outcomeFaults ?? step.outcomeFaults,
 });
 
 /** This is a faster `withStepFields` for the most frequent change. */
@@ -79,7 +80,7 @@ const withStates = (step: PartialStep, global: GlobalState, local: LocalState): 
   lengthToViolation: step.lengthToViolation,
   observations: step.observations,
   transitions: step.transitions,
-  isUnanswered: step.isUnanswered,
+  outcomeFaults: step.outcomeFaults,
 });
 
 export const withLocal = (step: PartialStep, change: Partial<Omit<LocalState, 'kind'>>): PartialStep =>
@@ -159,7 +160,12 @@ export function withCompositeState(step: PartialStep, change: Partial<CompositeS
  * like an access that the log has not answered.
  */
 export const withStepOfAddedRoles = (step: PartialStep, { roles, missesCall }: RoleStep): PartialStep =>
-  withStepFields(withGlobal(step, { roles }), { isUnanswered: step.isUnanswered || missesCall });
+  withStepFields(withGlobal(step, { roles }), {
+    outcomeFaults: step.outcomeFaults | (missesCall ? NO_ANSWER : NO_OUTCOME_FAULT),
+  });
+
+export const withOutcomeFault = (step: PartialStep, fault: OutcomeFaults): PartialStep =>
+  withStepFields(step, { outcomeFaults: step.outcomeFaults | fault });
 
 export const withFollowUp = (step: PartialStep, followUp: FollowUp): PartialStep =>
   withStepFields(step, { followUps: [...step.followUps, followUp] });

@@ -5,6 +5,7 @@
  * Counterexamples, liveness and the explorer use these steps. The main search computes the same steps as bare integers, in
  * `search/expansion.ts`. Nothing here sorts the children, so a child keeps its index along a path.
  */
+
 import { MachineRefused } from '../../../model/machine/table.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
@@ -14,6 +15,7 @@ import type { Action } from './action.ts';
 import { type FollowUp, fieldAfterLastRecipient } from './follow-ups.ts';
 import { type Guard, guardHolds } from './guard.ts';
 import { type MessageTypeSet, NO_MESSAGE_TYPES } from './message-types.ts';
+import { NO_OUTCOME_FAULT, type OutcomeFaults } from './outcome-faults.ts';
 import type { PartialStep } from './partial-step.ts';
 import type { StateSpace } from './state-space.ts';
 import { StepOutputs } from './step-outputs.ts';
@@ -41,8 +43,7 @@ interface StepResult {
   readonly startedTimers: readonly ActionLabel[];
   /** The types of the messages that the step sends. */
   readonly sent: MessageTypeSet;
-  /** A fault has kept the log's answer from the caller. */
-  readonly isUnanswered: boolean;
+  readonly outcomeFaults: OutcomeFaults;
 }
 
 /** One step of the system. */
@@ -91,7 +92,7 @@ export class Successors {
       violated: NO_PROPERTIES,
       startedTimers: NOTHING,
       sent: NO_MESSAGE_TYPES,
-      isUnanswered: false,
+      outcomeFaults: NO_OUTCOME_FAULT,
     };
     const successors: Successor[] = [];
     for (let field = GLOBAL_FIELD; field < state.length; field++) {
@@ -100,7 +101,7 @@ export class Successors {
       for (const { name, isFault, delivers, part } of firstParts) {
         if (!guardHolds(part.guard, facts)) continue;
         for (const result of this.complete(unchanged, part, 0)) {
-          const { next, observations, violated, startedTimers, sent, isUnanswered } = result;
+          const { next, observations, violated, startedTimers, sent, outcomeFaults } = result;
           successors.push({
             name,
             child,
@@ -111,7 +112,7 @@ export class Successors {
             violated,
             startedTimers,
             sent,
-            isUnanswered,
+            outcomeFaults,
           });
         }
       }
@@ -202,7 +203,7 @@ export class Successors {
       violated: step.violated,
       startedTimers: timers.length === 0 ? NOTHING : timers.map((name) => ({ name, child })),
       sent: outputs.sentTypes(step),
-      isUnanswered: step.isUnanswered,
+      outcomeFaults: step.outcomeFaults,
     };
   }
 }
@@ -211,7 +212,7 @@ const childOrNull = (field: number): number | null => (field === GLOBAL_FIELD ? 
 
 /** Turns a part of the first child into the same part of another child. That is cheaper than computing it again. */
 function movedTo(field: number, part: Part): Part {
-  const { guard, globalId, localId, followUps, violated, sent, isUnanswered } = part;
+  const { guard, globalId, localId, followUps, violated, sent, outcomeFaults } = part;
   const child = childOfField(field);
   const observations = part.observations.map(({ id, child: about, composite }) => ({
     id,
@@ -219,7 +220,7 @@ function movedTo(field: number, part: Part): Part {
     composite,
   }));
   const startedTimers = part.startedTimers.map(({ name }) => ({ name, child }));
-  return { guard, globalId, field, localId, followUps, observations, violated, startedTimers, sent, isUnanswered };
+  return { guard, globalId, field, localId, followUps, observations, violated, startedTimers, sent, outcomeFaults };
 }
 
 function withPart(result: StepResult, part: Part): StepResult {
@@ -232,7 +233,7 @@ function withPart(result: StepResult, part: Part): StepResult {
     violated: result.violated | part.violated,
     startedTimers: joined(result.startedTimers, part.startedTimers),
     sent: result.sent | part.sent,
-    isUnanswered: result.isUnanswered || part.isUnanswered,
+    outcomeFaults: result.outcomeFaults | part.outcomeFaults,
   };
 }
 

@@ -3,6 +3,7 @@
  * the model checker's code as a state with one child, and turns each resulting step into a move. Each kind of move reads only a part of
  * the view, and is cached by that part. Both the search and the checker trust this file, and a test compares it with concrete searches.
  */
+
 import { Memo } from '../../../properties/int-tables.ts';
 import { NO_PROPERTIES } from '../../../properties/property-set.ts';
 import { COORDINATOR_START_ACTIONS } from '../../model-checker/liveness/fairness.ts';
@@ -18,6 +19,7 @@ import {
 import { type FollowUp, keyOfFollowUps } from '../../model-checker/successors/follow-ups.ts';
 import { factRequiredBy, negatedGuard } from '../../model-checker/successors/guard.ts';
 import { isIgnored } from '../../model-checker/successors/machines.ts';
+import { outlastsFaults } from '../../model-checker/successors/outcome-faults.ts';
 import type { PartialStep } from '../../model-checker/successors/partial-step.ts';
 import { StateSpace } from '../../model-checker/successors/state-space.ts';
 import { StepOutputs } from '../../model-checker/successors/step-outputs.ts';
@@ -186,7 +188,7 @@ export class Moves {
 
   private moveOf({ name, isFault }: Action, step: PartialStep, fairness: Move['fairness']): AnyMove {
     const { heads, shared, local, toChild, toLeg } = this.states.viewOf(step.global, step.local);
-    const losesOwedAnswer = step.isUnanswered && this.problem.goal?.owesAnswers === true;
+    const hasFaultyOutcome = !outlastsFaults(step.outcomeFaults, this.problem.goal?.owesAnswers === true);
     return {
       name: getOrCompute(this.names, name, () => name),
       heads,
@@ -199,7 +201,7 @@ export class Moves {
       requiredFact: factRequiredBy(step.guard),
       violated: Number(step.violated) | Number(step.unjudged),
       exercised: Number(step.exercised),
-      isFaultFree: !isFault && !losesOwedAnswer,
+      isFaultFree: !isFault && !hasFaultyOutcome,
       fairness,
       restartedTimers: this.outputs.startedTimers(step),
     };

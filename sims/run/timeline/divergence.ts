@@ -18,6 +18,8 @@ export function divergenceOf<Act, Scenario extends AnyScenario>(
   events: Timeline['events'],
 ): Divergence | undefined {
   for (const original of system.originals?.() ?? []) {
+    // An original that lacks a violated property cannot show how to keep it.
+    if (failingRun.violations.some(({ property }) => !original.properties.some(({ id }) => id === property))) continue;
     const run = runWithChoices(original, failingRun.act, failingRun.scenario, failingRun.tape);
     if (violatesNothing(original as System, run)) return divergenceFrom(original, run, failingRun, events);
   }

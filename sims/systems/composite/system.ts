@@ -13,7 +13,7 @@ import {
 import { type Draft, draftsToCompareWith, parseDraft } from '../../../model/composite/draft.ts';
 import { type InputProblem, mapParsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
-import { type MonitorSettings, monitorSettingsFor, PROPERTY_IDS, type Property } from '../../../properties/property.ts';
+import { type MonitorSettings, monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, actSchema, compositeName, whyNotSimulable, withChildren } from '../../composite/act.ts';
 import { CompiledDraft } from '../../composite/compiled-draft.ts';
@@ -46,7 +46,7 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
   readonly sent: DraftForThread;
   readonly replayedUnder: string | null;
   readonly failureFile = FAILURE_FILE;
-  readonly properties = PROPERTIES;
+  readonly properties: readonly Property[] = PROPERTIES;
   /** These are the settings of the monitors. */
   readonly judgement: MonitorSettings;
   private compiledDraft: CompiledDraft | undefined;
@@ -64,7 +64,7 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
 
   /** Returns the machines as tables, which are compiled on first use. */
   get compiled(): CompiledDraft {
-    this.compiledDraft ??= new CompiledDraft(this.draft, PROPERTIES);
+    this.compiledDraft ??= new CompiledDraft(this.draft, this.properties);
     return this.compiledDraft;
   }
 
@@ -118,7 +118,7 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
   noReturn(
     { act, scenario }: Pick<RunInput<Act, CompositeScenario>, 'act' | 'scenario'>,
     trace: readonly Observation[],
-  ): PointOfNoReturn {
+  ): PointOfNoReturn | undefined {
     return compositeNoReturn(this.draft, act, scenario, trace);
   }
 
@@ -197,7 +197,8 @@ export const COMPOSITE: SystemKind<Act, CompositeScenario> = {
   failureFile: FAILURE_FILE,
   act: actSchema,
   scenario: savedScenarioSchema,
-  propertyIds: PROPERTY_IDS,
+  /** A draft file may add properties. */
+  propertyIds: null,
   named: (name) => mapParsed(parseDraft(name), (draft) => new CompositeSystem(draft)),
   misfit(system: System<Act, CompositeScenario>, act: Act, scenario: CompositeScenario): InputProblem | undefined {
     const { draft } = system as CompositeSystem;

@@ -9,13 +9,7 @@
 import { eventKey } from '../../../model/machine/setup.ts';
 import type { ChildGroup, CompositeMessage, LogAccess } from '../../../model/outputs.ts';
 import type { InternalEvent, ModelFault, PartyEvent, StateCondition } from '../../../model/system/model.ts';
-import type {
-  AccessOutcome,
-  Assembly,
-  LogCaller,
-  LogEvent,
-  SpontaneousEvent,
-} from '../../../sims/model-checker/assembly.ts';
+import type { AccessOutcome, Assembly, LogCaller, LogEvent, SpontaneousEvent } from '../../model-checker/assembly.ts';
 import type { Inbox } from './inbox.ts';
 import type { AbandonedWrite } from './log-party.ts';
 import { LOG, type PartyWiring } from './party-wiring.ts';

@@ -19,7 +19,7 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import type { AccessOutcome, Assembly, LogCaller, SpontaneousEvent } from '../../../sims/model-checker/assembly.ts';
+import type { AccessOutcome, Assembly, LogCaller, SpontaneousEvent } from '../../model-checker/assembly.ts';
 import { ANSWER, sameStepCall, unknownReplyTo } from './party-wiring.ts';
 import type { ChartStepper } from './steps.ts';
 

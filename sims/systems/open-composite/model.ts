@@ -26,17 +26,17 @@ import {
   type StateCondition,
 } from '../../../model/system/model.ts';
 import { monitorSettingsFor, type Property } from '../../../properties/property.ts';
-import { type Act, groupOf } from '../../../sims/composite/act.ts';
-import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
-import { SECOND_COORDINATOR_NAME } from '../../../sims/composite/engine-observation-ids.ts';
-import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
-import { type ChildKind, isMachineEditedByDraft, type LogCaller } from '../../../sims/model-checker/assembly.ts';
-import { compositeRules, tellsRetriesApart } from '../../../sims/systems/composite/model-checked/assembly.ts';
-import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { hasOperator, SWEEP } from '../../../sims/systems/composite/model-checked/spontaneous-events.ts';
-import { isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
-import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
+import { type Act, groupOf } from '../../composite/act.ts';
+import { MAIN_SCENARIOS } from '../../composite/built-in-scenarios.ts';
+import { SECOND_COORDINATOR_NAME } from '../../composite/engine-observation-ids.ts';
+import type { CompositeScenario } from '../../composite/scenario.ts';
 import type { MonitorSetup } from '../../generic/monitor-setup.ts';
+import { type ChildKind, isMachineEditedByDraft, type LogCaller } from '../../model-checker/assembly.ts';
+import { compositeRules, tellsRetriesApart } from '../composite/model-checked/assembly.ts';
+import { type CompositeBounds, FAULT_FREE } from '../composite/model-checked/bounds.ts';
+import { hasOperator, SWEEP } from '../composite/model-checked/spontaneous-events.ts';
+import { isLeftOut, isRequired, whyNotClaimed } from '../composite/required.ts';
+import { timingOf } from '../composite/simulated/timing.ts';
 import { AddedRoles } from './added-roles.ts';
 import { type FutureEffectsKey, Inbox } from './inbox.ts';
 import { CompositeEvents } from './internal-events.ts';

@@ -9,7 +9,7 @@ import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { ChildGroup, CompositeMessage, LogAccess, LogReply } from '../../../model/outputs.ts';
 import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
-import type { AccessOutcome, Assembly, SpontaneousEvent } from '../../../sims/model-checker/assembly.ts';
+import type { AccessOutcome, Assembly, SpontaneousEvent } from '../../model-checker/assembly.ts';
 import type { FutureEffectsKey, Inbox } from './inbox.ts';
 import type { ChartStepper } from './steps.ts';
 

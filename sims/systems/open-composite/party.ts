@@ -35,9 +35,9 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import { observationOfReceivedEvent } from '../../../sims/composite/compiled-draft.ts';
-import { accessIndex, observationOfLogReply, observationOfLogRequest } from '../../../sims/composite/log-accesses.ts';
-import { type AccessOutcome, mayHeadCrashInAnyState } from '../../../sims/model-checker/assembly.ts';
+import { observationOfReceivedEvent } from '../../composite/compiled-draft.ts';
+import { accessIndex, observationOfLogReply, observationOfLogRequest } from '../../composite/log-accesses.ts';
+import { type AccessOutcome, mayHeadCrashInAnyState } from '../../model-checker/assembly.ts';
 
 import {
   ABANDONED,

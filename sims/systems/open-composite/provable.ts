@@ -12,22 +12,23 @@ import type { GenericPart } from '../../../model/composite/generic-part.ts';
 import { tablesForProof } from '../../../model/composite/tables-for-proof.ts';
 import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import type { Property } from '../../../properties/property.ts';
-import type { Act } from '../../../sims/composite/act.ts';
-import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
-import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
-import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
-import type { ProverInput } from '../../../sims/prover/provable.ts';
-import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
-import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { actWithEveryKindOfChild } from '../../../sims/systems/composite/proved/problems.ts';
-import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
-import { type CompositeSearch, searchesFor } from '../../../sims/systems/composite/proved/searches.ts';
-import { GENERIC_SCENARIOS } from '../../generic/scenario.ts';
+import type { Act } from '../../composite/act.ts';
 import { verifyingGeneric } from '../../generic/verification.ts';
+import type { ReportedFailure } from '../../model-checker/counterexamples/failure.ts';
+import type { InterruptibleWork } from '../../model-checker/slices.ts';
+import { crossCheckOf } from '../../prover/cross-check.ts';
+import type { ProverInput } from '../../prover/provable.ts';
+import { REFUTATION_STATES } from '../../prover/refutation.ts';
+import type { CompositeBounds } from '../composite/model-checked/bounds.ts';
+import { plainAct } from '../composite/model-checked/searchable.ts';
+import { actWithEveryKindOfChild } from '../composite/proved/problems.ts';
+import { provableComposite } from '../composite/proved/provable.ts';
+import { scenariosWithin } from '../composite/proved/scenarios.ts';
+import { type CompositeSearch, searchesFor } from '../composite/proved/searches.ts';
 import { RoleTable } from './role-table.ts';
-import { systemOfSearch, withoutOwnProperties } from './searches.ts';
-import { actUnder, GenericCompositeSystem, scenariosFor } from './system.ts';
+import { scenariosFor } from './scenarios.ts';
+import { systemOfSearch, withOwnProperties } from './searches.ts';
+import { actUnder, GenericCompositeSystem } from './system.ts';
 
 const CHILDREN_IN_RUNS = 3;
 
@@ -97,13 +98,13 @@ export function provableWithRoles(
   const beyond = isRefused
     ? { why: tabled.message, view: null }
     : (provable.beyond ?? refusalOfClosure(draft.open as GenericPart, tabled.calledRoles));
-  const searched = withoutOwnProperties(draft);
+  const searched = withOwnProperties(draft, []);
   const searches = searchesFor(draft, actWithEveryKindOfChild(like), faults, focus)
     .flat()
     .filter(({ bounds }) => bounds.composites === 1);
   const plans = faults.map((bounds) => {
     const act = actUnder({ ...plainAct(CHILDREN_IN_RUNS), joinRule: like.joinRule }, bounds);
-    return { act, scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS.slice(1)) };
+    return { act, scenarios: scenariosFor(draft, act, scenariosWithin(bounds)) };
   });
   return {
     ...provable,

@@ -34,7 +34,7 @@ import {
   type PartyEvent,
   partyIdsOfRole,
 } from '../../../model/system/model.ts';
-import { Interner } from '../../../sims/model-checker/state/interner.ts';
+import { Interner } from '../../model-checker/state/interner.ts';
 
 /** The id of the client whose access is under way. No draft knows this id, so only a reply reaches that client. */
 const CLIENT = 'any log client';

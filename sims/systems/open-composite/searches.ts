@@ -12,22 +12,18 @@ import { type Parsed, parsed } from '../../../model/input.ts';
 import { problemsOfZodIssues } from '../../../model/json/schema-problems.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { type Act, whyNotSimulable } from '../../../sims/composite/act.ts';
-import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
-import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
-import { allowOptionValue } from '../../../sims/systems/composite/model-checked/allow-option.ts';
-import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import {
-  compositeBounds,
-  compositeSettingSchema,
-  draftInSetting,
-} from '../../../sims/systems/composite/model-checked/explorable.ts';
-import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
-import { storedDishonesty } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { countKindsOfChildren, smallerAct } from '../../../sims/systems/composite/model-checked/small-closure.ts';
-import { isLeftOut } from '../../../sims/systems/composite/required.ts';
+import { type Act, whyNotSimulable } from '../../composite/act.ts';
 import type { GenericSystem } from '../../generic/system.ts';
 import { type GenericVerificationOptions, verifyingGeneric } from '../../generic/verification.ts';
+import type { InterruptibleWork } from '../../model-checker/slices.ts';
+import type { VerificationOutput } from '../../model-checker/verification-result.ts';
+import { allowOptionValue } from '../composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../composite/model-checked/bounds.ts';
+import { compositeBounds, compositeSettingSchema, draftInSetting } from '../composite/model-checked/explorable.ts';
+import { isStepProperty } from '../composite/model-checked/observer.ts';
+import { storedDishonesty } from '../composite/model-checked/searchable.ts';
+import { countKindsOfChildren, smallerAct } from '../composite/model-checked/small-closure.ts';
+import { isLeftOut } from '../composite/required.ts';
 import type { CompositeModelSetting } from './model.ts';
 import { genericComposite } from './system.ts';
 
@@ -40,9 +36,12 @@ export interface GenericCompositeSearch extends CompositeModelSetting {
 export const hasOwnFaults = ({ open }: Draft): boolean =>
   Object.values({ ...open?.faults?.crash, ...open?.faults?.stop }).some((times) => times !== undefined && times > 0);
 
-/** A violation of one of the draft's own properties would end a search before it has checked the built-in ones. */
-export const withoutOwnProperties = (draft: Draft): Draft =>
-  draft.open === undefined ? draft : { ...draft, open: { ...draft.open, properties: {} } };
+/** Keeps only those of the draft's own properties that have these ids. A violation of another one would end a search before it has checked the rest. */
+export function withOwnProperties(draft: Draft, ids: readonly string[]): Draft {
+  if (draft.open === undefined) return draft;
+  const properties = Object.fromEntries(Object.entries(draft.open.properties).filter(([id]) => ids.includes(id)));
+  return { ...draft, open: { ...draft.open, properties } };
+}
 
 /** Returns the small composites in which liveness is checked. Each has few faults, since that search keeps every edge of its graph. */
 export function smallLivenessSettings(

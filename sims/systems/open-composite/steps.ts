@@ -129,8 +129,19 @@ export class ChartStepper {
     };
   }
 
+  /** Returns the state with this key of a table. */
+  stateOfKey(key: string): Pick<ChartState, 'key' | 'snapshot' | 'tags'> {
+    const [value, context] = JSON.parse(key);
+    const snapshot = this.role.machine.resolveState({ value, context });
+    return { key, snapshot, tags: snapshot.tags };
+  }
+
   /** Returns what a property sees of the party. A tag, state or field that no chart of the role has would make a property constant, so reading one throws. */
-  view({ key, snapshot, tags }: ChartState, isDown: boolean, others: readonly ChartStepper[] = []): StateView {
+  view(
+    { key, snapshot, tags }: Pick<ChartState, 'key' | 'snapshot' | 'tags'>,
+    isDown: boolean,
+    others: readonly ChartStepper[] = [],
+  ): StateView {
     const all = [this, ...others];
     const refuse = (what: string, name: string, known: readonly string[]): never => {
       throw new TypeError(`a ${this.kind} has no ${what} "${name}": ${nearestNameAdvice(name, known)}`);

@@ -14,24 +14,23 @@ import type { Observation } from '../../../model/observation.ts';
 import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import { type MonitorSettings, monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { type Act, actSchema, whyNotSimulable, withChildren } from '../../../sims/composite/act.ts';
-import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
-import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
-import type { Recorder } from '../../../sims/run/observations/recorder.ts';
-import { keepInThread } from '../../../sims/run/systems/in-thread.ts';
-import type { SystemKind } from '../../../sims/run/systems/kind.ts';
-import { SystemWithDefaults } from '../../../sims/run/systems/plain-system.ts';
-import type { CampaignFault, System } from '../../../sims/system.ts';
-import { allowOptionValue } from '../../../sims/systems/composite/model-checked/allow-option.ts';
-import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { compositeBounds, compositeSettingSchema } from '../../../sims/systems/composite/model-checked/explorable.ts';
-import { canComeUp, isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
-import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
-import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
+import { type Act, actSchema, whyNotSimulable, withChildren } from '../../composite/act.ts';
 import { claimProperty } from '../../generic/compiled.ts';
 import { type GenericScenario, genericScenarioSchema } from '../../generic/scenario.ts';
-import type { GenericSimulator } from '../../generic/simulator.ts';
+import { GenericSimulator } from '../../generic/simulator.ts';
 import { GenericSystem } from '../../generic/system.ts';
+import type { Choices } from '../../run/choices.ts';
+import type { Recorder } from '../../run/observations/recorder.ts';
+import { keepInThread } from '../../run/systems/in-thread.ts';
+import type { SystemKind } from '../../run/systems/kind.ts';
+import { SystemWithDefaults } from '../../run/systems/plain-system.ts';
+import type { CampaignFault, RunOutcome, System } from '../../system.ts';
+import { allowOptionValue } from '../composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../composite/model-checked/bounds.ts';
+import { compositeBounds, compositeSettingSchema } from '../composite/model-checked/explorable.ts';
+import { countChildrenWithOwnMachine } from '../composite/model-checked/small-closure.ts';
+import { canComeUp, isLeftOut, isRequired } from '../composite/required.ts';
+import { whyNotJudged } from '../composite/switch-support.ts';
 import { type CompositeModelSetting, compositeJudging, compositeModel } from './model.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;
@@ -82,7 +81,7 @@ const IN_RUNS: CompositeBounds = {
 const simulatedActSchema = actSchema.extend({
   faults: compositeSettingSchema.pick({ allow: true, logAccess: true }).optional(),
 });
-type SimulatedAct = z.infer<typeof simulatedActSchema>;
+export type SimulatedAct = z.infer<typeof simulatedActSchema>;
 
 /** Returns the act with its faults named, if `limits` changes any of the usual bounds of seeded runs. */
 export function actUnder(act: Act, limits: Partial<CompositeBounds> = {}): SimulatedAct {
@@ -94,19 +93,35 @@ export function actUnder(act: Act, limits: Partial<CompositeBounds> = {}): Simul
 const boundsOf = ({ faults }: SimulatedAct): Parsed<CompositeBounds> =>
   faults === undefined ? parsed(IN_RUNS) : compositeBounds(faults);
 
-/** Adapts the generic engine's scenarios to the time scale of an act, and makes them long enough for its slowest timer. */
-export function scenariosFor(
-  draft: Draft,
-  act: Act,
-  scenarios: readonly GenericScenario[],
-): readonly GenericScenario[] {
-  const { delays, quietWindow, retry } = timingOf(act, MAIN_SCENARIOS[0] as CompositeScenario, draft.written?.timers);
-  const rounds = Math.ceil(quietWindow / retry);
-  return scenarios.map((each) => ({
-    ...each,
-    delays: [...delays].map((delay) => Math.min(delay, 100_000)),
-    maximumEvents: Math.min(1_000_000, 60 * rounds * (act.children.length + 1)),
-  }));
+/** A trace's lines have numbers only within one model, so each recorder remembers the model of its last run. */
+const MODEL_OF_RECORDER = new WeakMap<Recorder, GenericSystem>();
+
+/** A composite that retries never comes to rest, so a whole run takes thousands of steps, however early it has failed. */
+class CompositeRunSimulator extends GenericSimulator {
+  private readonly system: GenericSystem;
+
+  constructor(system: GenericSystem, scenario: GenericScenario) {
+    super(system.compiled, scenario);
+    this.system = system;
+  }
+
+  runUntilViolated(choices: Choices, property: number, mostEvents: number): RunOutcome {
+    return this.runUntil(choices, (steps) => this.violatedAt[property] !== -1 || steps > mostEvents);
+  }
+
+  protected override runUntil(choices: Choices, isOver: (steps: number) => boolean): RunOutcome {
+    if (this.recorder !== undefined) MODEL_OF_RECORDER.set(this.recorder, this.system);
+    return super.runUntil(choices, isOver);
+  }
+}
+
+/** Returns the act with an optional last child, if the others can remain required. */
+function withOptionalChild(draft: Draft, act: SimulatedAct): SimulatedAct {
+  const last = act.children.at(-1);
+  const hasRoom =
+    act.joinRule === 'ALL_REQUIRED' && act.children.length > Math.max(1, countChildrenWithOwnMachine(draft));
+  if (last === undefined || !hasRoom || act.children.some(({ noPrepare }) => noPrepare === true)) return act;
+  return { ...act, joinRule: 'ALL_THEN_OPTIONAL', children: act.children.with(-1, { ...last, required: false }) };
 }
 
 export class GenericCompositeSystem
@@ -119,6 +134,8 @@ export class GenericCompositeSystem
   readonly replayedUnder: string;
   readonly failureFile = FAILURE_FILE;
   readonly ownsStimuli = true;
+  /** A replay costs as much as dozens on the specialised simulator. */
+  readonly shrinkBudget = 400;
   readonly properties: readonly Property[];
   override readonly judgement: MonitorSettings;
   private readonly byAct = new Map<string, GenericSystem>();
@@ -152,11 +169,11 @@ export class GenericCompositeSystem
   }
 
   simulation(act: Act, scenario: GenericScenario): GenericSimulator {
-    return this.systemFor(act).simulation(act, scenario);
+    return new CompositeRunSimulator(this.systemFor(act, scenario.variant), scenario);
   }
 
   trace(recorder: Recorder, act: Act, end?: number): readonly Observation[] {
-    return this.systemFor(act).trace(recorder, act, end);
+    return (MODEL_OF_RECORDER.get(recorder) ?? this.systemFor(act)).trace(recorder, act, end);
   }
 
   /** Offers a smaller act for shrinking. Saved choices are named by party, so only the last child can go, and none if the draft's properties might name it. */
@@ -184,17 +201,19 @@ export class GenericCompositeSystem
       .map((fault) => (fault.use === 'required' && !isOwn(fault) ? { ...fault, use: 'optional' } : fault));
   }
 
-  private systemFor(act: SimulatedAct): GenericSystem {
-    const key = JSON.stringify(act);
-    const system = this.byAct.get(key) ?? this.makeSystem(act);
-    this.byAct.set(key, system);
-    return system;
+  private systemFor(act: SimulatedAct, variant?: GenericScenario['variant']): GenericSystem {
+    return this.byAct.getOrInsertComputed(JSON.stringify([act, variant]), () => this.makeSystem(act, variant));
   }
 
-  private makeSystem(act: SimulatedAct): GenericSystem {
+  private makeSystem(act: SimulatedAct, variant: GenericScenario['variant']): GenericSystem {
     const bounds = boundsOf(act);
     if (!bounds.ok) throw new RangeError(`${act.faults?.allow} is no list of faults`);
-    return genericComposite(this.draft, { act, bounds: bounds.value, mode: 'run' }, PROPERTIES);
+    const setting = {
+      act: variant === 'optional child' ? withOptionalChild(this.draft, act) : act,
+      bounds: variant === 'two coordinators' ? { ...bounds.value, secondCoordinator: true } : bounds.value,
+      mode: 'run',
+    } as const;
+    return genericComposite(this.draft, setting, PROPERTIES);
   }
 }
 

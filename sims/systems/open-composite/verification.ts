@@ -13,25 +13,26 @@ import { PROPERTIES } from '../../../properties/registry.ts';
 import { distinctRemarks, nameInId, type Remark } from '../../../properties/results/remarks/index.ts';
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
-import type { Act } from '../../../sims/composite/act.ts';
-import { sampledFailure } from '../../../sims/model-checker/counterexamples/sampled-failure.ts';
-import { type InterruptibleWork, withCountAsProgress } from '../../../sims/model-checker/slices.ts';
-import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
-import { CLOSURE_LEFT_OUT_REASON } from '../../../sims/model-checker/verification-result.ts';
-import { makingSampleRuns } from '../../../sims/run/campaign/sample.ts';
-import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { whyBoundsCannotExercise } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
-import type { SeenInRuns } from '../../../sims/systems/composite/model-checked/seeded-runs.ts';
-import { SMALL_SETTINGS_TEXT } from '../../../sims/systems/composite/model-checked/small-closure.ts';
-import type { VerificationOptions } from '../../../sims/systems/composite/model-checked/verification-options.ts';
-import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
-import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
+import type { Act } from '../../composite/act.ts';
+import { MAIN_SCENARIOS } from '../../composite/built-in-scenarios.ts';
 import { beyondWithinWarning } from '../../generic/beyond-within.ts';
-import { GENERIC_SCENARIOS } from '../../generic/scenario.ts';
 import type { TrialRunner } from '../../generic/vacuity.ts';
+import { sampledFailure } from '../../model-checker/counterexamples/sampled-failure.ts';
+import { type InterruptibleWork, withCountAsProgress } from '../../model-checker/slices.ts';
+import type { VerificationOutput } from '../../model-checker/verification-result.ts';
+import { CLOSURE_LEFT_OUT_REASON } from '../../model-checker/verification-result.ts';
+import { makingSampleRuns } from '../../run/campaign/sample.ts';
+import { type CompositeBounds, FAULT_FREE, namedBounds } from '../composite/model-checked/bounds.ts';
+import { whyBoundsCannotExercise } from '../composite/model-checked/needed-faults.ts';
+import type { SeenInRuns } from '../composite/model-checked/seeded-runs.ts';
+import { SMALL_SETTINGS_TEXT } from '../composite/model-checked/small-closure.ts';
+import type { VerificationOptions } from '../composite/model-checked/verification-options.ts';
+import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../composite/required.ts';
+import { whyNotJudged } from '../composite/switch-support.ts';
 import { NO_CLOCK } from './model.ts';
+import { scenariosFor } from './scenarios.ts';
 import { type GenericCompositeSearch, hasOwnFaults, searching, smallLivenessSettings } from './searches.ts';
-import { actUnder, GenericCompositeSystem, scenariosFor } from './system.ts';
+import { actUnder, GenericCompositeSystem } from './system.ts';
 
 export interface GenericDraftOptions extends VerificationOptions {
   /** If true, each kind of fault gets its own search, since the generic engine has more states for the same schedules. */
@@ -121,7 +122,7 @@ export function* verifyingGenericDraft(
   }
   const plan = {
     act: actUnder(act, ruledOut(bounds)),
-    scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS.slice(1)),
+    scenarios: scenariosFor(draft, act, MAIN_SCENARIOS),
     seed: '1',
   };
   const runs = interrupted ? 0 : Math.ceil(options.runs / SHARE_OF_RUNS);

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { NO_COLOURS } from '../../../reports/colours.ts';
 import { limitationLines } from '../../../reports/text/comparison.ts';
 
 const NOTHING_DIFFERS = { drafts: ['reference', 'mine.ts'], children: 2, settings: [], properties: [], lostProofs: [] };
-const limitsOf = (fields: object) => limitationLines({ ...NOTHING_DIFFERS, ...fields } as never).join('\n');
+const limitsOf = (fields: object) => limitationLines({ ...NOTHING_DIFFERS, ...fields } as never, NO_COLOURS).join('\n');
 
 test('a comparison says that no proof is lost only if the change breaks no claim', () => {
   expect(limitsOf({ claims: [{ property: 'T1', verdict: 'proved' }] })).toContain('none is lost');

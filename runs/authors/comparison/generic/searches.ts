@@ -1,5 +1,5 @@
 /**
- * Makes the searches and seeded runs by which `finality compare` checks the claims of a composite whose draft adds roles, and so needs the generic engine.
+ * Makes the searches by which `finality compare` checks the claims of a composite whose draft adds roles, and so needs the generic engine.
  * `side` is the index of a draft in the pair. A search in the mode `ends` checks liveness.
  *
  * A result's `bounded` says why its search is incomplete, and `falls` is the side that violates a property. *Hidden state* is a variable outside of a machine's
@@ -7,28 +7,22 @@
  */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { PROPERTIES, property } from '../../../../properties/registry.ts';
+import { PROPERTIES } from '../../../../properties/registry.ts';
 import { BASELINE, CHANGED } from '../../../../properties/results/result.ts';
-import { GENERIC_SCENARIOS } from '../../../../sims/generic/scenario.ts';
 import { verifyingGeneric } from '../../../../sims/generic/verification.ts';
-import { withCountAsProgress } from '../../../../sims/model-checker/slices.ts';
-import { makingSampleRuns } from '../../../../sims/run/campaign/sample.ts';
-import { replayableFailure } from '../../../../sims/run/failures/replayable-failure.ts';
-import { traceUntilViolation } from '../../../../sims/run/run.ts';
-import { runTimeline } from '../../../../sims/run/timeline/run-timeline.ts';
 import { allowedFaultNames } from '../../../../sims/systems/composite/model-checked/allow-option.ts';
-import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { systemOfSearch, withoutOwnProperties } from '../../../../sims/systems/open-composite/searches.ts';
-import { actUnder, GenericCompositeSystem, scenariosFor } from '../../../../sims/systems/open-composite/system.ts';
-import { type ClaimSearch, TOO_MANY_STATES } from '../../claims/search.ts';
+import { ownPropertiesIn } from '../../../../sims/systems/open-composite/on-tables/conditions.ts';
+import { systemOfSearch, withOwnProperties } from '../../../../sims/systems/open-composite/searches.ts';
+import { type ClaimSearch, NOTHING_FOUND, TOO_MANY_STATES } from '../../claims/search.ts';
 import { runUnlessStopped } from '../../judge/plan.ts';
-import { withFailureFile } from '../failure-files.ts';
 import type { ComparisonOptions, Pair } from '../options.ts';
-import { counterexampleBesideOtherDraft } from '../side-by-side.ts';
 import { counterexampleOnBoth } from './counterexamples.ts';
-import { type GenericSearchSetting, PROPERTY_NEEDING_CLOCK } from './survey.ts';
+import type { GenericSearchSetting } from './survey.ts';
 
-const RUNS = 1_000;
+/** The property may be built in, or one of a draft's own. */
+export const isLivenessProperty = (drafts: Pair<Draft>, id: string): boolean =>
+  PROPERTIES.some((each) => each.id === id && each.kind === 'liveness') ||
+  drafts.flatMap(ownPropertiesIn).findLast((each) => each.id === id)?.kind === 'leadsTo';
 
 export function genericSearch(
   drafts: Pair<Draft>,
@@ -48,7 +42,10 @@ export function genericSearch(
     liveness,
   };
   const run: ClaimSearch['run'] = async (side, ids) => {
-    const systemOf = (draft: Draft) => systemOfSearch(withoutOwnProperties(draft), search, ids.map(property));
+    const builtIn = PROPERTIES.filter(({ id }) => ids.includes(id));
+    const systemOf = (draft: Draft) => systemOfSearch(withOwnProperties(draft, ids), search, builtIn);
+    // The baseline may lack a property of the changed draft.
+    if (builtIn.length === 0 && !ownPropertiesIn(drafts[side]).some(({ id }) => ids.includes(id))) return NOTHING_FOUND;
     const verified = await runUnlessStopped(verifyingGeneric(systemOf(drafts[side]), limits), options);
     const { failures, properties, bounded } = verified.result;
     const violations = failures.flatMap(({ property: id, steps }) =>
@@ -73,38 +70,5 @@ export function genericSearch(
       unfinished: isTooLarge ? TOO_MANY_STATES : (bounded ?? (unjudged && (unjudged.excuse ?? TOO_MANY_STATES))),
     };
   };
-  return { name, checks: (id) => (property(id).kind === 'liveness') === liveness, run };
+  return { name, checks: (id) => isLivenessProperty(drafts, id) === liveness, run };
 }
-
-/** Seeded runs mix the faults that the searches take one at a time. They judge the built-in properties that need no clock. */
-export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): ClaimSearch => ({
-  name: 'seeded runs',
-  checks: (id) => id !== PROPERTY_NEEDING_CLOCK && PROPERTIES.some((each) => each.id === id),
-  async run(side, ids) {
-    const draft = drafts[side];
-    const system = new GenericCompositeSystem(draft);
-    const { properties } = system;
-    const act = actUnder(plainAct(options.children), options.allowed);
-    const plan = { act, scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS.slice(1)), seed: '1' };
-    const others = properties.map(({ id }) => id).filter((id) => !ids.includes(id));
-    const { violated } = await runUnlessStopped(
-      withCountAsProgress('seeded runs', makingSampleRuns(system, [{ plan, runs: RUNS }], others)),
-      options,
-    );
-    const violations = [...violated].map(([id, { run, violation, length }]) => {
-      const { rule, clauses } = property(id);
-      const violating = {
-        property: id,
-        timeline: runTimeline(system, run, violation),
-        trace: traceUntilViolation(run, violation),
-      };
-      /** The choices of a run fit only the parties of its own draft. */
-      const shown = counterexampleBesideOtherDraft(violating, { trace: [], ending: 'was not given this run' });
-      const setting = `seeded runs, ${run.scenario.name}`;
-      const schedule = { property: id, rule, clauses, falls: side, setting, ...shown };
-      const { failure, summary } = replayableFailure(system, { run, violation, length });
-      return { steps: length.steps, run: withFailureFile(schedule, failure, summary.replay) };
-    });
-    return { violations, exercised: [] };
-  },
-});

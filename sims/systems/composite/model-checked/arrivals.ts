@@ -115,3 +115,10 @@ export function outcomesOfAccess({ operation }: LogAccess, bounds: CompositeBoun
   if (bounds.refusedWithoutValue) outcomes.push('refused without value');
   return outcomes;
 }
+
+/** Whether a replica serves the access, or the sink refuses the act or lacks its store. */
+export function isFaultyArrival(
+  event: EventObject & { readonly act?: string; readonly verification?: string },
+): boolean {
+  return event.type.endsWith('.replica') || event.act === 'refused' || event.verification === 'EF-081';
+}

@@ -23,7 +23,7 @@ import type { Property } from '../../../../properties/property.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
 import { SECOND_COORDINATOR_NAME } from '../../../composite/engine-observation-ids.ts';
 import type { Assembly, ChildKind, Fact, MachineRole, TaggedChildCount } from '../../../model-checker/assembly.ts';
-import { eventsAtChild, eventsAtLog, outcomesOfAccess } from './arrivals.ts';
+import { eventsAtChild, eventsAtLog, isFaultyArrival, outcomesOfAccess } from './arrivals.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { compositeObserver } from './observer.ts';
 import { sequenceOfLegsMatters } from './sequence-of-legs.ts';
@@ -105,6 +105,7 @@ export function compositeRules(
     messageKey: (message, to) => JSON.stringify(to === 'child' ? asSeenByChild(message) : message),
     eventsAtChild: (message, { verification }, isRevoked) =>
       eventsAtChild(asSeenByChild(message), bounds, isRevoked ? 'revoked' : verification, edited.includes('child')),
+    isFaultyArrival,
     eventsAtLeg: (message) => [legEventOfMessage(message)],
     logAccess: bounds.logAccess,
     eventsAtLog: (access, caller, isRevoked) =>

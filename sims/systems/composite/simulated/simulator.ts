@@ -48,7 +48,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   recorder: Simulation['recorder'];
   narrator: Simulation['narrator'];
   /** This object has the state of the run, and is reused for the next one. */
-  private readonly current: CompositeRun;
+  protected readonly current: CompositeRun;
   /** This is the id of each composite's first observation. */
   private readonly issuedId: number;
   private knownDrawnFaults: DrawnCompositeFaults | undefined;
@@ -70,9 +70,13 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const run = this.current;
     run.reset(faults);
     beginRun(run, this.issuedId);
-    const quiet = run.world.run() === 'quiet';
+    const quiet = this.takeEvents();
     endRun(run, quiet);
     return quiet;
+  }
+
+  protected takeEvents(): boolean {
+    return this.current.world.run() === 'quiet';
   }
 
   /** Makes a run, and leaves it to the caller which properties are checked. */

@@ -11,6 +11,7 @@ import { compositePlan } from '../../../../runs/authors/comparison/composite-pla
 import { type FamilyComparison, familyPlan } from '../../../../runs/authors/comparison/family-plan.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { comparedFamilies } from '../../../../runs/library/compared-families.ts';
+import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { USUAL_FAULT_BOUNDS } from '../../../../sims/systems/composite/proved/faults.ts';
@@ -69,7 +70,7 @@ test('if the baseline breaks Theorem 1, both of its lines say so', async () => {
     isAnswered = true;
   };
   const options = { ...OPTIONS, allowed: FAULT_FREE, onAnswer, stop: () => isAnswered };
-  const claims = await answerClaims(compositePlan(NO_RUNNER, [draft, draft], options).claims, options);
+  const claims = await answerClaims(compositePlan(inThisThread(), [draft, draft], options).claims, options);
   const broken = { verdict: 'broken', inBaseline: true };
   expect(claims.filter(({ property }) => property === 'T1')).toMatchObject([broken, broken]);
 });

@@ -8,7 +8,7 @@ import { CHANGED, type SeparatingSchedule } from '../../../../properties/results
 import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
 import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
 import { failureFilesIn } from '../../../../runs/authors/comparison/failure-files.ts';
-import { genericRuns } from '../../../../runs/authors/comparison/generic/searches.ts';
+import { GenericRuns } from '../../../../runs/authors/comparison/generic/runs.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { boundsFrom } from '../../../../runs/inputs/exploration.ts';
 import type { DraftInput } from '../../../../runs/library/given.ts';
@@ -59,6 +59,6 @@ test.each([
 test('the seeded runs of a draft with roles under --allow', KNOWN, async () => {
   const definition = { ...RELEASING, ...ROLE };
   const drafts = [REFERENCE, draftFrom('wrong.ts', definition)] as const;
-  const { violations } = await genericRuns(drafts, optionsUnder('log-outage')).run(CHANGED, ['T1']);
+  const { violations } = await new GenericRuns(drafts, optionsUnder('log-outage')).run(CHANGED, ['T1']);
   await expectReplays(violations[0]?.run, definition, { extends: 'reference', ...ROLE });
 });

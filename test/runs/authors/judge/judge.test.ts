@@ -99,6 +99,33 @@ test('a transition that stays untaken leaves the answer undecided, unless the dr
   expect(await answerOf(checks, written({ log: ['READ'] }))).toMatchObject({ verdict: 'proved' });
 });
 
+test('an answer says that the change did not run there, if only the checks of another question have taken it', async () => {
+  const only = (property: string, findings: CheckFindings<JudgedCounterexample>) =>
+    check(
+      'proof',
+      { ...findings, exercised: [property] },
+      { scope: () => 'usual', takes: (each) => each.property === property },
+    );
+  const plan = { questions: [{ property: 'P' }, { property: 'Q' }], checks: [only('P', {}), only('Q', TAKES_IT)] };
+  expect((await judge('changed', { ...plan, ...written() }, UNINTERRUPTED)).answers).toMatchObject([
+    { verdict: 'proved', scope: 'usual; the change did not run there: log in EMPTY on READ' },
+    { verdict: 'proved', scope: 'usual' },
+  ]);
+});
+
+test('further faults are tried if only a search that the proof replaces has taken a written transition', async () => {
+  const further = check('proof', TAKES_IT, { scope: () => 'all faults', isForUntaken: true });
+  const checks = [check('search', TAKES_IT), check('proof', HOLDS), further];
+  expect(await answerOf(checks, written())).toMatchObject({ verdict: 'proved', scope: 'all faults' });
+});
+
+test('a check that the plan leaves out still runs while a written transition is untaken', async () => {
+  const slow = check('extra search', BREAKS);
+  const [checks, leavesOut] = [[check('search', HOLDS), slow], (each: TestCheck) => each === slow];
+  expect(await answerOf(checks, { leavesOut })).toMatchObject({ verdict: 'passed' });
+  expect(await answerOf(checks, { leavesOut, ...written() })).toMatchObject({ verdict: 'broken' });
+});
+
 test('an answer is given as soon as no later check takes its question', async () => {
   const events: string[] = [];
   const later = check('search', {}, { run: async () => ({ exercised: [String(events.push('later check'))] }) });

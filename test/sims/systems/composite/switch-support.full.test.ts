@@ -7,8 +7,7 @@ import { verificationOfComposite } from '../../../../runs/authors/verification/c
 import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
-import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
-import { GENERIC_SCENARIOS } from '../../../../sims/generic/scenario.ts';
+import { MAIN_SCENARIOS, SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
 import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
 import { ALL_FAIRNESS_ASSUMPTIONS } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
@@ -27,7 +26,8 @@ import {
   whyNotJudged,
 } from '../../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
-import { GenericCompositeSystem, scenariosFor } from '../../../../sims/systems/open-composite/system.ts';
+import { scenariosFor } from '../../../../sims/systems/open-composite/scenarios.ts';
+import { GenericCompositeSystem } from '../../../../sims/systems/open-composite/system.ts';
 import { verifyingGenericDraft } from '../../../../sims/systems/open-composite/verification.ts';
 import { UNINTERRUPTED } from '../../../runs/authors/control.ts';
 import { allowing, attemptOn, named } from '../../prover/proofs.ts';
@@ -88,7 +88,7 @@ interface Seen {
   readonly behaviour: unknown;
 }
 
-const runsOf = (draft: Draft, act: Act) => ({ act, scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS), seed: '1' });
+const runsOf = (draft: Draft, act: Act) => ({ act, scenarios: scenariosFor(draft, act, MAIN_SCENARIOS), seed: '1' });
 
 /** Nothing of this has the name of the draft. */
 const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) => Seen | Promise<Seen>> = {

@@ -1,0 +1,107 @@
+/** Drafts of a first-time author on which `compare` once gave a wrong answer, a vacuous one, or none. */
+import { describe, expect, test } from 'vitest';
+import { always, outputs, sometimes } from '../../../../index.ts';
+import type { DraftDefinition } from '../../../../model/composite/draft-definition.ts';
+import type { ClaimAnswer } from '../../../../properties/results/result.ts';
+import { type AnyStates, edited, isIn } from '../../../drafts/edited.ts';
+import { KNOWN } from '../../../known.ts';
+import { comparedClaims, failsComparison } from './answers.ts';
+
+const { observe, reply, send, sendTo, tell } = outputs;
+
+async function answerOn(draft: DraftDefinition, isAsked: (answer: ClaimAnswer) => boolean) {
+  return (await comparedClaims(draft, isAsked)).claims?.find(isAsked);
+}
+
+/** The operator plays a client that cancels, and is told "cancelled" on these responses of the log. */
+const cancelling = (...responses: readonly string[]): DraftDefinition =>
+  edited(
+    {
+      operator(states) {
+        states.CANCELLED = {};
+        for (const response of responses) states.WRITING.on[response] = 'CANCELLED';
+      },
+    },
+    {
+      properties: {
+        cancelled: always<AnyStates>(
+          ({ operator, child }) => !(isIn(operator, 'CANCELLED') && isIn(child, 'EFFECTUATED')),
+        ),
+        possible: sometimes<AnyStates>(({ operator }) => isIn(operator, 'CANCELLED')),
+      },
+    },
+  );
+
+describe('an own property is a claim', KNOWN, () => {
+  const isCancelled = ({ property }: ClaimAnswer): boolean => property === 'cancelled';
+
+  test('it is broken, with a run, if that needs an operator and a lost reply', async () => {
+    const answer = await answerOn(cancelling('CAS.refused.ABORT', 'CAS.unknown'), isCancelled);
+    expect(answer).toMatchObject({ verdict: 'broken', isOwn: true, required: true, inBaseline: false });
+    expect(answer?.run?.schedule.map(({ text }) => text)).toContain('operator writes ABORT: no reply');
+  });
+
+  test('an always is proved under all faults, and a sometimes is reached', async () => {
+    expect((await comparedClaims(cancelling('CAS.refused.ABORT'), isCancelled)).claims?.slice(0, 2)).toMatchObject([
+      { property: 'possible', verdict: 'passed', detail: 'a run reaches it' },
+      { property: 'cancelled', verdict: 'proved', detail: 'for any number of children, under all faults' },
+    ]);
+  });
+
+  test('a false one is broken, although it holds of two children', async () => {
+    const few = always<AnyStates>(({ child }) => child.filter((it: AnyStates) => it.matches('EFFECTUATED')).length < 3);
+    const answer = await answerOn(edited({}, { properties: { few } }), ({ isOwn }) => isOwn === true);
+    expect(answer).toMatchObject({ property: 'few', verdict: 'broken' });
+  });
+});
+
+test('the line on repairs has the fault that the change handles', KNOWN, async () => {
+  const { repairs } = await comparedClaims(
+    edited({ head: ({ COMMITTED }) => (COMMITTED.on['HANDLE.revoked'] = { actions: tell('DRIVE.ABORT') }) }),
+  );
+  expect(repairs).toMatchObject({ verdict: 'broken', needs: { repair: 'decision_trust=reread' } });
+});
+
+test('a replica that answers "empty" breaks no closure, since that fault ends too', KNOWN, async () => {
+  const stale = edited({
+    log({ COMMIT, ABORT }) {
+      for (const state of [COMMIT, ABORT]) state.on['READ.replica'] = { actions: outputs.answer('READ.EMPTY') };
+    },
+  });
+  expect(await answerOn(stale, ({ property }) => property === 'T2')).toMatchObject({ verdict: 'proved' });
+});
+
+test('a release on a message from the leg is no release on a timeout', KNOWN, async () => {
+  const told = edited({
+    leg: ({ VOTED }) => (VOTED.on.MAY_I = { actions: send({ type: 'GO' }) }),
+    child({ PREPARED }) {
+      PREPARED.states.waiting.on.REVOKED = { actions: send({ type: 'MAY_I' }) };
+      PREPARED.on.GO = '#child.RELEASE_DUE';
+    },
+  });
+  const answer = await answerOn(told, ({ property }) => property === 'NO-TIMEOUT-RELEASE');
+  expect(answer).toMatchObject({ verdict: 'proved' });
+});
+
+test('a dishonest coordinator breaks Theorem 1 if a child believes a peer that has refused', KNOWN, async () => {
+  const askingPeers = edited({
+    child({ NEVER_PREPARED, PREPARED, REJECTED }) {
+      const never = reply({ type: 'NEVER' });
+      const refuse = observe({ type: 'rejected', code: 'ACT_REFUSED', handleUsable: false });
+      PREPARED.states.HOLD.entry.push(sendTo('child', { type: 'HAVE_YOU_VOTED' }));
+      PREPARED.states.HOLD.on.NEVER = '#child.RELEASE_DUE';
+      NEVER_PREPARED.on.HAVE_YOU_VOTED = { target: 'REJECTED', actions: [refuse, never] };
+      REJECTED.on.HAVE_YOU_VOTED = { actions: never };
+    },
+  });
+  expect(await answerOn(askingPeers, failsComparison)).toMatchObject({ property: 'T1', coordinator: 'dishonest' });
+});
+
+test('a false receipt that the seeded runs have seen is the first answer', async () => {
+  const { claims } = await comparedClaims(
+    edited({ head: ({ ABORTING }) => ABORTING.entry.push(observe({ type: 'receipt', state: 'EFFECTUATED' })) }),
+    () => true,
+  );
+  expect(claims?.[0]).toMatchObject({ property: 'RCPT', verdict: 'broken', required: true, isRunShown: true });
+  expect(claims?.filter(({ property }) => property === 'RCPT')).toHaveLength(1);
+});
