@@ -9,6 +9,7 @@
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
 import { delegationPhraseOf } from './delegation/steps.ts';
 import type { StepForm } from './results/step-grammar.ts';
+import { LOG_IS_BACK } from './results/timeline-steps.ts';
 import { sagaPhraseOf } from './saga/words.ts';
 
 /** Returns whether the observation is about the run as a whole. Its phrase is then a full sentence that names no party. */
@@ -143,7 +144,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
     case 'restarted':
       return 'is running again';
     case 'log.up':
-      return 'can reach the log again';
+      return LOG_IS_BACK;
     case 'fault':
       if (BEGINS_WITH_VERB.test(observation.fault)) return observation.fault;
       return FAULTS[observation.fault] ?? `meets a fault: ${observation.fault}`;

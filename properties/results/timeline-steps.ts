@@ -58,6 +58,9 @@ export interface PrintedStep {
 /** The text of a statement ends with this if its store has not responded. */
 export const NO_RESPONSE_YET = 'no response yet';
 
+/** The text of the event that ends an outage of the log. */
+export const LOG_IS_BACK = 'can reach the log again';
+
 export const placeOf = ({ file, line }: SourceLine): string => `${file}:${line}`;
 
 /** Returns the words of a step, with the line of code that it comes from. */

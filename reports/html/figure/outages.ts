@@ -1,5 +1,6 @@
 /** Finds the times in a timeline at which a party is down, or cannot reach the log. A party may suffer both at once, and each ends by itself. */
-import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
+import type { Timeline } from '../../../properties/results/timeline.ts';
+import { LOG_IS_BACK } from '../../../properties/results/timeline-steps.ts';
 
 /** `from` and `to` are indexes of events. */
 export interface OutageSpan {
@@ -10,19 +11,16 @@ export interface OutageSpan {
   readonly isCrash: boolean;
 }
 
-const changesOwnState = ({ party, states = [] }: TimelineEvent): boolean => states.some(([each]) => each === party);
-
-/** A restart and the return of the log have the same kind. If a crash has changed the state of its party, then only the restart changes that state again. */
+/** A restart and the return of the log have the same kind, so only their texts tell them apart. */
 export function outageSpans({ events }: Timeline): readonly OutageSpan[] {
   const spans: OutageSpan[] = [];
-  for (const [index, event] of events.entries()) {
-    const { kind, party } = event;
+  for (const [index, { kind, party, text }] of events.entries()) {
     if (kind !== 'crash' && kind !== 'outage' && kind !== 'restart') continue;
+    const isCrash = kind === 'crash' || (kind === 'restart' && text !== LOG_IS_BACK);
     const open = spans.filter((span) => span.party === party && span.to === undefined);
-    const fitsRestart = ({ from }: OutageSpan) => changesOwnState(events[from] ?? event) === changesOwnState(event);
-    const isCrash = kind === 'crash';
-    const ofRestart = open.findLast(fitsRestart) ?? (changesOwnState(event) ? open.at(-1) : undefined);
-    const ended = kind === 'restart' ? ofRestart : open.find((span) => span.isCrash === isCrash);
+    /** A tested program's timeline may have other words for the end of an outage. */
+    const ended =
+      open.find((span) => span.isCrash === isCrash) ?? (kind === 'restart' && isCrash ? open[0] : undefined);
     if (ended !== undefined) ended.to = index;
     if (kind !== 'restart') spans.push({ party, from: index, to: undefined, isCrash });
   }
