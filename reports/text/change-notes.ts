@@ -71,7 +71,9 @@ export function repairsText({ verdict, detail, takenBack, remaining, setByAuthor
     return `The change needs the repair ${repair}: ${run?.property} breaks ${reading}, ${detail}. The text (${ambiguity}; ${clauses.join(', ')}): ${passage} The repair: ${remedy}`;
   }
   if (verdict === 'undecided') return `Theorem 1 and NoSplit are undecided ${reading}: ${detail}.`;
-  return `Theorem 1 and NoSplit ${verdict === 'proved' ? 'are also proved' : 'also pass'} ${reading}, ${detail}, with one honest coordinator.`;
+  // A caveat follows the scope after a semicolon.
+  const scope = detail.replace(/;|$/, ', with one honest coordinator$&');
+  return `Theorem 1 and NoSplit ${verdict === 'proved' ? 'are also proved' : 'also pass'} ${reading}, ${scope}.`;
 }
 
 /**

@@ -48,6 +48,7 @@ describe('the line on repairs', () => {
     );
     expect(repairsOf(file)).toMatchObject({
       verdict: 'proved',
+      detail: expect.stringContaining('never ran: child in PREPARED.casing on CAS.won'),
       remaining: ['cdl_key', 'provider_autovoid'],
       setByAuthor: ['commit_writers'],
       takenBack: { length: 13 },

@@ -31,7 +31,7 @@ import {
   type RepairsAnswer,
   type SeparatingSchedule,
 } from '../../../properties/results/result.ts';
-import { notRunThereCaveat } from '../../../reports/proof-checks.ts';
+import { notRunThereCaveat, untakenTransitionsCaveat } from '../../../reports/proof-checks.ts';
 import { allowedFaultNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -113,7 +113,8 @@ class RepairCheck {
     this.options = options;
   }
 
-  async finding(): Promise<RepairFinding> {
+  /** `neverTaken` names the written transitions that have not run with all repairs either. */
+  async finding(neverTaken: readonly string[]): Promise<RepairFinding> {
     const reading = this.withoutFirst(this.takenBack.length);
     const { focus = [] } = this.options;
     const together = withSplitAccessIfNeeded(withFaults(ALL_TOGETHER, focus), reading);
@@ -138,15 +139,15 @@ class RepairCheck {
       throw new Undecided(
         `the file replaces the chart of "${fixedChart}", so no repair can be taken back in that chart`,
       );
-    if (proof?.notRun.length === 0) return { verdict: 'proved', detail: proof.scope };
-    // Taking one repair back may have disabled the change, which would hide that the change needs another one.
-    if (proof !== undefined) throw new Undecided(notRunThereCaveat(proof.notRun));
     const scope = `with 2 children, under ${faultsText}${isGeneric ? ', one kind at a time' : ''}`;
-    const notRun = this.rereading
-      .writtenIn(reading)
-      .namesNotTakenBy({ tables: this.tablesOfSearches, isOfSearches: true });
-    if (notRun.length > 0) throw new Undecided(notRunThereCaveat(notRun));
-    return { verdict: 'passed', detail: scope };
+    const notRun =
+      proof?.notRun ??
+      this.rereading.writtenIn(reading).namesNotTakenBy({ tables: this.tablesOfSearches, isOfSearches: true });
+    // Taking one repair back may have disabled the change, which would hide that the change needs another one.
+    const disabled = notRun.filter((name) => !neverTaken.includes(name));
+    if (disabled.length > 0) throw new Undecided(notRunThereCaveat(disabled));
+    if (proof !== undefined) return { verdict: 'proved', detail: proof.scope };
+    return { verdict: 'passed', detail: [scope, untakenTransitionsCaveat(notRun) ?? []].flat().join('; ') };
   }
 
   /** Returns the changed draft with the first `count` repairs taken back, that is, set as in `published`. */
@@ -246,6 +247,7 @@ class RepairCheck {
 export async function repairsAnswer(
   changed: Draft,
   claims: readonly ClaimAnswer[],
+  neverTaken: readonly string[],
   rereading: DraftReloader,
   { mostStates, stop, pause, show, focus = [] }: CompositeOptions,
 ): Promise<RepairsAnswer | undefined> {
@@ -270,7 +272,7 @@ export async function repairsAnswer(
       focus,
       ...(pause && { pause }),
     });
-    return { ...reading, ...(await check.finding()) };
+    return { ...reading, ...(await check.finding(neverTaken)) };
   } catch (error) {
     if (!(error instanceof Undecided || error instanceof MachineRefused)) throw error;
     return { ...reading, verdict: 'undecided', detail: error.message };

@@ -28,7 +28,7 @@ export interface ComparisonPlan {
   readonly written?: EditedTransitionCoverage | undefined;
   readonly claims: ClaimPlan;
   /** Whether atomicity depends on our repairs of the specification. Only composites have it. */
-  repairs?(claims: readonly ClaimAnswer[]): Promise<RepairsAnswer | undefined>;
+  repairs?(claims: readonly ClaimAnswer[], neverTaken: readonly string[]): Promise<RepairsAnswer | undefined>;
   readonly properties: PropertyPlan;
 }
 
@@ -104,7 +104,7 @@ async function judgeClaims(
         claim.verdict !== 'broken' &&
         property(claim.property).kind === 'safety',
     );
-  const repairs = await plan.repairs?.(claims);
+  const repairs = await plan.repairs?.(claims, written.untakenNames);
   return {
     ...plan.about,
     claims,

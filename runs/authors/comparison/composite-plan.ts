@@ -50,7 +50,7 @@ export function compositePlan(
     preventsEveryCommit: () => preventsEveryCommit(drafts, options),
     written: needsGenericEngine(drafts) ? writtenHandlersOf(changed) : undefined,
     claims: compositeClaimPlan(drafts, seededRuns, options),
-    repairs: async (claims) => rereading && repairsAnswer(changed, claims, rereading, options),
+    repairs: async (claims, neverTaken) => rereading && repairsAnswer(changed, claims, neverTaken, rereading, options),
     properties: propertyPlan(runner, drafts, seededRuns, options),
   };
 }
