@@ -105,11 +105,11 @@ export function evidenceOfReplay(result: ReplayResult): Evidence {
 
 /** The evidence of a failed case of a test: for one clause, or for the case as a whole if `clause` is null. */
 export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string | null, rule: string): Evidence {
-  const { id, failed, violated, schedule, hint, warning, timeline, messages, finding } = each;
+  const { id, failed, violated, schedule, hint, warning, timeline, messages, finding, savedSchedule } = each;
   const broken = failed.filter((one) => clause === null || one.clause === clause);
   const reasons = each.reasons?.filter((one) => clause === null || one.rule === clause) ?? [];
   return {
-    id: finding?.id ?? null,
+    id: finding?.id ?? savedSchedule?.id ?? null,
     label: clause ?? id,
     rule,
     clauses: [...new Set(broken.map((one) => one.clause))],
@@ -123,7 +123,7 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
     schedule,
     fix: hint,
     file: null,
-    replay: finding === undefined ? caseCommand(id, tested) : replayCommand(finding.id, tested),
+    replay: finding === undefined ? caseCommand(each, tested) : replayCommand(finding.id, tested),
     ...(finding === undefined ? {} : { finding: findingWithNotes(finding) }),
     /** Timeline and messages are large, so only the case as a whole has them. */
     ...(timeline === undefined || clause !== null ? {} : { timeline }),
@@ -132,10 +132,19 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
 }
 
 /** A test that was started from code has `inCode`, and is repeated by a line of code. `test effects` cannot select one case, so all of it runs. */
-function caseCommand(id: string, tested: Tested): string {
+function caseCommand({ id, savedSchedule }: CaseResult, tested: Tested): string {
+  if (savedSchedule !== undefined)
+    return scheduleCommand(savedSchedule.id, { scenario: savedSchedule.scenario, steps: [] }, tested);
   const selection = tested.role === 'effects' ? '' : ` --case ${id}`;
   return regressionTestCode(tested, { cases: [id] }) ?? `${testCommand(tested)}${selection}`;
 }
+
+const scheduleCommand = (
+  id: string,
+  schedule: { readonly scenario: unknown; readonly steps: readonly object[] },
+  tested: Tested,
+): string =>
+  regressionTestCode(tested, { schedule }) ?? `${testCommand(tested)} --schedule .finality/failures/${id}.json`;
 
 /** A finding is a failure whose harm and cause a search has worked out. Its other details become labelled notes. */
 function findingWithNotes(finding: NonNullable<CaseResult['finding']>): NonNullable<Evidence['finding']> {
@@ -179,9 +188,7 @@ export function evidenceOfRandomSchedule(found: FoundScheduleResult, tested: Tes
     schedule,
     fix,
     file: null,
-    replay:
-      regressionTestCode(tested, { schedule: { scenario: found.scenario, steps } }) ??
-      `${testCommand(tested)} --schedule .finality/failures/${id}.json`,
+    replay: scheduleCommand(id, { scenario: found.scenario, steps }, tested),
     ...(found.case?.timeline === undefined ? {} : { timeline: found.case.timeline }),
     ...(found.case?.messages === undefined ? {} : { messages: found.case.messages }),
   };

@@ -188,6 +188,7 @@ export const FLOORS_OF_HOOKS: readonly string[] = [
   'record',
   'pause-points',
   'money',
+  'histories',
   'stores',
   'provider',
   'time',

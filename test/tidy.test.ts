@@ -59,7 +59,7 @@ const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[]
 const XSTATE_TYPES: readonly string[] = ['scripts/machine-pictures.ts', 'sims/composite/compiled-draft.ts'];
 
 const WITH_FAST_CHECK =
-  /^((bench|scripts\/(checks|stryker)|runs\/fast-check)\/|package\/fast-check\.ts$|extras\/[^/]+\/library\/schedules\.ts$)/;
+  /^((bench|scripts\/(checks|stryker)|runs\/fast-check|conformance\/hooks\/histories)\/|package\/fast-check\.ts$|extras\/[^/]+\/library\/schedules\.ts$)/;
 
 const BANNED = [
   /\bMath\.random\b/,
@@ -352,8 +352,9 @@ const RULES: readonly Rule[] = [
     fine: [file('sims/a.ts', `import * as z from 'zod';`), file('sims/a.ts', `import type * as z from 'zod';`)],
   },
   {
-    name: 'fast-check stays in the tests and in its subpath',
-    because: 'it is an optional peer, so the main entry may not load it, and the command bundles it for the main job',
+    name: 'fast-check stays in the tests, in its subpath and in the histories',
+    because:
+      'it is an optional peer, so the main entry may not load it, and the build bundles it only for the main job and the histories',
     offences: (source) =>
       imports(source)
         .filter((each) => /^(@?fast-check|runs\/fast-check\/|vitest)/.test(target(source, each) ?? each.from))

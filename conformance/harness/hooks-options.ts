@@ -36,6 +36,8 @@ export interface LedgerBalance {
   readonly held?: LedgerAmount | undefined;
   /** The sum of the payments. */
   readonly paid?: LedgerAmount | undefined;
+  /** The pots of the account, such as `{ cash, bonus }`. Orders that were all released must leave each as it was. */
+  readonly parts?: Readonly<Record<string, LedgerAmount>> | undefined;
 }
 
 /** The balance of a processor of cards, whose accounts have no funds that could run out. */
@@ -56,6 +58,8 @@ export interface Ledger {
    * the middle of its work, and runs such a top-up meanwhile. It may throw after a conflict.
    */
   deposit?(topUp: LedgerAccount & { readonly amount: number }): unknown;
+  /** All that the payees and the house have got in this currency, with fees and payouts, less refunds. It must grow by exactly what is paid. */
+  received?(books: BooksSetting & { readonly currency: string }): LedgerAmount | PromiseLike<LedgerAmount>;
   /** The act that takes this amount from the account. The default is `{ amount, currency, account }`. */
   act?(order: { readonly account: string; readonly amount: number; readonly currency: string }): object;
   /** The most that an account can have, such as the seats of a hall. It must be 20 or more, and the default is 1,000,000. */

@@ -6,7 +6,7 @@
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { Reason } from '../../properties/results/reasons/index.ts';
 import { type Remark, type RemarkDetails, type RemarkName, remark } from '../../properties/results/remarks/index.ts';
-import type { ConformanceResult, ScheduleStep } from '../../properties/results/result.ts';
+import type { CaseResult, ConformanceResult, ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { NotJudged } from '../io/could-not-run.ts';
 import type { PowerLossSetup, PowerSupply } from './power/supply.ts';
@@ -28,6 +28,8 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly workflow?: WorkflowDocument;
   /** A command that looks at the real system behind the target, such as its database. */
   readonly probe?: string;
+  /** The seed of all that the run generates. */
+  readonly seed?: string;
   /** A random word for this run, so that a target that outlives a run never sees the same id in two runs. */
   readonly nonce?: string;
   /** The signed transactions of earlier trials with the same name. Signing takes most of a trial's time, so tests share this cache. */
@@ -129,6 +131,8 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   caseWarning: Remark | undefined;
   /** How many calls the trial has interrupted, each in another way or at another point. */
   attempts = 0;
+  /** A schedule without faults that repeats the failure of the case. It is saved under this id. */
+  savedSchedule: CaseResult['savedSchedule'];
   /** True if the result has the timeline also after a pass. */
   showsTimeline = false;
   /** A role sets this to why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */

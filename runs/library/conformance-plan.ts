@@ -53,7 +53,7 @@ export interface ConformanceOptions extends TargetOptions, RunOptions, WarningOp
   readonly depth?: Count;
   /** Only the search, without the named cases. */
   readonly searchOnly?: boolean;
-  /** The seed of the generated schedules. The same seed gives the same schedules. */
+  /** The seed of the generated schedules and histories. The same seed gives the same ones. */
   readonly seed?: string | number;
   /** The only schedule to run: a file, its content, or only the `scenario` and the `steps` of that. */
   readonly schedule?: string | Schedule | NamedSchedule;
@@ -175,8 +175,12 @@ function searchOf({ name, generator }: Role, options: ConformanceOptions) {
   );
   const runs = schedule !== undefined ? 0 : (given ?? (cases === undefined || asksForSearch ? null : 0));
   if (runs === 0) refuseOptionsWithoutEffect({ depth }, 'a run without a search', () => true);
-  if (runs === 0 && (options.seed ?? timeBudget) !== undefined)
-    notice('note: this run has no search, so --seed and --time-budget do nothing');
+  /** Some named cases of hooks are generated from the seed too. */
+  const idle = [
+    options.seed !== undefined && name !== 'hooks' && '--seed',
+    timeBudget !== undefined && '--time-budget',
+  ].filter(Boolean);
+  if (runs === 0 && idle.length > 0) notice(`note: this run has no search, so ${idle.join(' and ')} can do nothing`);
   if (runs === 0 && corpus.length === 0) return none;
   return {
     ...none,

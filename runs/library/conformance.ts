@@ -295,6 +295,7 @@ export class ConformanceRun {
       ...this.suiteRequest,
       responseTimeoutMs,
       skipsPowerCut: options.powerLoss === false,
+      seed: this.planned.plan.seed,
       showsValues: options.verbose === true,
       jobs,
       target,

@@ -83,9 +83,10 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const tests = inOrderOfRun(role, testsOfCases(role, asked), testOfSearch(role, asked));
   if (tests.length === 0) throw new RangeError('no case has one of these ids');
   /** Options that several suites share may have some for a search that this one does not have. */
-  const { seed: _seed, depth: _depth, timeBudget: _budget, maxFailures: _most, ...withoutSearch } = asked;
+  const { seed, depth: _depth, timeBudget: _budget, maxFailures: _most, ...withoutSearch } = asked;
   const hasSearch = tests.some((each) => each.cases.length === 0);
-  const suite = new SuiteTests(roleName, target, hasSearch ? asked : withoutSearch, tests);
+  const ofHistories = roleName === 'hooks' && seed !== undefined && { seed };
+  const suite = new SuiteTests(roleName, target, hasSearch ? asked : { ...withoutSearch, ...ofHistories }, tests);
   const ofRunner = runnerTestsOf(suite, tests, Number(asked.jobs) > 1);
   const title = `${options.name ?? role.name} conformance`;
   const conclusion: RunnerTest = {

@@ -132,6 +132,7 @@ export const SUITE_OPTIONS: OptionTable<ConformanceOptions> = {
     members: {
       open: ACCESS,
       act: ACCESS,
+      received: feature('ledger.received', ({ ledger }) => ledger?.received !== undefined),
       deposit: feature('ledger.deposit', ({ ledger }) => ledger?.deposit !== undefined),
       /** Only the run shows whether a balance has `free`. The gate then corrects the effort. */
       balance: { comparedThrough: 'effort' },

@@ -17,7 +17,7 @@ const PROGRAMS = [
 
 /**
  * The library must use the user's fast-check, and the command must run without one. So the claims of `finality main` get
- * a copy of their folder, with fast-check inside.
+ * a copy of their folder, with fast-check inside. The histories of hooks get the same fast-check, so that a seed gives them for every user alike.
  */
 const ownFastCheck = {
   name: 'own fast-check',
@@ -29,6 +29,9 @@ const ownFastCheck = {
     onResolve({ filter: /^fast-check$/, namespace }, ({ path }) => ({
       path: fileURLToPath(import.meta.resolve(path)),
     }));
+    onResolve({ filter: /^fast-check$/ }, ({ path, importer }) =>
+      /hooks.histories/.test(importer) ? { path: fileURLToPath(import.meta.resolve(path)) } : undefined,
+    );
     onLoad({ filter: /\.ts$/, namespace }, ({ path }) => ({
       loader: 'ts',
       contents: readFileSync(path, 'utf8'),

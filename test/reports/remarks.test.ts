@@ -38,8 +38,8 @@ const PASS: ConformanceResult = {
   unseen: [],
 };
 
-const RESERVE = remark('refusal-after-many-orders', 'reserve refuses', { subject: 'reserve' });
-const POST = remark('refusal-after-many-orders', 'post refuses', { subject: 'post', rules: ['HOOK-POST'] });
+const RESERVE = remark('no-outcome-after-many-orders', 'reserve refuses', { subject: 'reserve' });
+const POST = remark('no-outcome-after-many-orders', 'post refuses', { subject: 'post', rules: ['HOOK-POST'] });
 const WARNINGS = [RESERVE, POST, remark('books-not-seen', 'there is no ledger')];
 const OTHERS = [
   remark('passed-with-more-time', 'the machine was busy'),
@@ -51,7 +51,7 @@ function reportWith(remarks: readonly Remark[], options: Parameters<typeof warni
   return { kind: 'conformance', result } as const;
 }
 
-const IDS = ['refusal-after-many-orders', ...WARNINGS.map(({ id }) => id)];
+const IDS = ['no-outcome-after-many-orders', ...WARNINGS.map(({ id }) => id)];
 
 test.prop([fc.subarray(WARNINGS), fc.subarray(OTHERS), fc.boolean(), fc.subarray(IDS)])(
   'a run exits with 2 exactly if warnings fail it and one of them is not accepted',
@@ -83,7 +83,7 @@ test.each(RUN_FORMATS)('the format %s shows a warning of a stored run that has p
   if (!stored.ok) throw new Error(JSON.stringify(stored.problems));
   const shown = formatted(format, stored.value, null, MEANS).replaceAll('\\', '').replace(/\s+/g, ' ');
   expect(shown).toContain('post refuses');
-  expect(shown).toContain('refusal-after-many-orders');
+  expect(shown).toContain('no-outcome-after-many-orders');
 });
 
 test('a rule with a warning is not listed as kept, and stays passed in the record', () => {

@@ -140,12 +140,17 @@ const ledger = z.strictObject({
     'Makes the account `{account}` with `{funds}` in `{currency}`. If its result has a field `id`, that names the account from then on.',
   ),
   balance: ledgerQuery.describe(
-    'Reads `free`, `held` and `paid` of `{account}`: at least `free`, or both of the others. A command prints them as JSON.',
+    'Reads `free`, `held` and `paid` of `{account}`: at least `free`, or both of the others, and perhaps the object `parts`. A command prints them as JSON.',
   ),
   deposit: ledgerQuery
     .optional()
     .describe(
       'Adds `{amount}` to the free funds of `{account}`, as your application does. It runs while each hook is paused.',
+    ),
+  received: ledgerQuery
+    .optional()
+    .describe(
+      'Reads one number: all that the payees and the house have got in `{currency}`, with fees and payouts, less refunds.',
     ),
   act: z
     .record(z.string(), z.unknown())

@@ -45,6 +45,7 @@ export function buildCaseResult(
     hint: failedClauses.find(({ fix }) => fix !== undefined)?.fix ?? hint,
     // A report draws the timeline of a failure, of a case that asks for that, and of a pass with a warning.
     ...(hasFailed ? { timeline: trial.timeline(), messages: latestMessages() } : {}),
+    ...(hasFailed && trial.savedSchedule && { savedSchedule: trial.savedSchedule }),
     ...(hasPassed && trial.showsTimeline ? { timeline: trial.timeline() } : {}),
     ...(warning === undefined ? {} : { warning: warning.text, remarks: [warning], timeline: trial.timeline() }),
   };

@@ -43,7 +43,7 @@ import { buildSuiteResult } from './suite-result.ts';
 const REAL_TIME_JOBS = 4;
 
 /** A *lane* is a copy of the target with servers of its own. Its start takes longer than a few cases do. */
-export const LEAST_CASES_FOR_LANES = 8;
+export const LEAST_CASES_FOR_LANES = 9;
 
 export interface SuiteOptions extends ScheduleSearchOptions, SuiteRequest {
   readonly probe?: string;

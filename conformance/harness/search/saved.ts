@@ -93,11 +93,20 @@ export interface NamedSchedule {
   readonly schedule: SavedSchedule;
 }
 
-/** Returns a file for each failure in `random`, the result of the search. A failure without a `run` comes from a file that exists already. */
-export function savedSchedules({ role, target, options, random }: ConformanceResult): readonly NamedSchedule[] {
-  return (random?.found ?? []).flatMap(({ id, run, breaks = [], scenario, faults = [] }) => {
-    const steps = faults.map(({ at, fault }) => ({ at, fault }));
-    const about = { format: formatOf(role), version: 2, target, ...(options && { options }), breaks } as const;
-    return run === null ? [] : [{ id, schedule: { ...about, scenario, steps } }];
+/**
+ * Returns a file for each failure in `random`, the result of the search, and for each case that has shrunk its own failure. A failure without a `run` comes from
+ * a file that exists already.
+ */
+export function savedSchedules({ role, target, options, random, cases }: ConformanceResult): readonly NamedSchedule[] {
+  const about = { format: formatOf(role), version: 2, target, ...(options && { options }) } as const;
+  const ofCases = cases.flatMap(({ savedSchedule, failed }) => {
+    if (savedSchedule === undefined) return [];
+    const { id, scenario } = savedSchedule;
+    return [{ id, schedule: { ...about, breaks: failed.map(({ clause }) => clause), scenario, steps: [] } }];
   });
+  const ofSearch = (random?.found ?? []).flatMap(({ id, run, breaks = [], scenario, faults = [] }) => {
+    const steps = faults.map(({ at, fault }) => ({ at, fault }));
+    return run === null ? [] : [{ id, schedule: { ...about, breaks, scenario, steps } }];
+  });
+  return [...ofCases, ...ofSearch];
 }

@@ -51,6 +51,6 @@ export async function aDayLater(trial: HooksTrial): Promise<void> {
 
   // The short hold may rightly have expired. Its post may then be refused.
   const hasExpired = trial.canReserve && (await driver.count(shortHold)).held === 0;
-  if (hasExpired) driver.history.add({ type: 'hold expired', order: markDeclined(trial, shortHold) });
+  if (hasExpired) driver.history.add({ type: 'hold is over', order: markDeclined(trial, shortHold) });
   await trial.calls.untilDefinite('post', shortHold);
 }

@@ -97,7 +97,7 @@ export class BalanceCheck {
   private async findingWithoutLedger(blamed: WritingHook): Promise<Omit<HookViolation, 'hook' | 'code'> | undefined> {
     const { measuredFunds } = this;
     const broken = await brokenInvariant(this.trial);
-    if (broken !== undefined) return { saw: broken, isOfInvariant: true };
+    if (broken !== undefined) return { saw: broken, books: 'always', isOfInvariant: true };
     return measuredFunds && findingIfItLasts(() => measuredFunds.mismatch(blamed));
   }
 }

@@ -59,12 +59,6 @@ export async function callThenEndOrder(
 const transitionsOf = (trial: HooksTrial, ...states: readonly OrderMachineState[]): readonly Transition[] =>
   possibleTransitions(trial, states.flatMap(transitionsIn));
 
-/** `hooks-repeats`: an order in each state gets each duplicate. */
-export async function repeatEveryCall(trial: HooksTrial): Promise<void> {
-  for (const transition of transitionsOf(trial, 'held', 'posted', 'released'))
-    if (transition.isDuplicate) await callThenEndOrder(trial, await orderIn(trial, transition), transition);
-}
-
 export const serviceNotKilled = (why: string): string =>
   `a crash of your service was not tested, since the service does not survive a restart: ${why}. If it is a test double, give it \`kills: false\`. Otherwise let it keep its books across a start, and \`kills: true\` shows what it loses`;
 

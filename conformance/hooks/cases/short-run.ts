@@ -11,7 +11,13 @@ import type { Learnt } from '../record/learnt.ts';
 /** What the selection depends on. The first case finds both out, since the hooks may call the test provider without any option. */
 export type Backends = Pick<Learnt, 'hasStore' | 'sendsRequests'>;
 
-const FOR_ALL_HOOKS = ['hooks-plain', 'hooks-restart-between-tries', 'hooks-overtaking', 'hooks-reverse'];
+const FOR_ALL_HOOKS = [
+  'hooks-plain',
+  'hooks-restart-between-tries',
+  'hooks-overtaking',
+  'hooks-reverse',
+  'hooks-repeats',
+];
 
 /** The keys say whether the hooks send requests, have a store, do both, or do neither. */
 const FURTHER_CASES = {

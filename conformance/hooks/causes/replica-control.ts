@@ -6,7 +6,7 @@
  * mutex. A violation that plain calls show on two replicas is repeated with those calls, and any other with its attempt.
  */
 
-import { isTracePlain } from '../record/circumstances.ts';
+import { isAmongManyOrders, isTracePlain } from '../record/circumstances.ts';
 import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { type ControlFinding, passesOnOneReplica, triesUntilViolation } from './replica-evidence.ts';
@@ -27,10 +27,10 @@ async function findingOf(trial: HooksTrial, work: Work): Promise<ControlFinding>
 }
 
 /** The workers of two replicas may take the same job without any interruption. That is a matter of luck, which a repeat may not have. */
-function mayBeRaceOfJobs({ jobs }: HooksTrial, { violation, trace }: HookCounterexample): boolean {
+function mayBeRaceOfJobs({ jobs }: HooksTrial, { violation, trace, order }: HookCounterexample): boolean {
   /** `moved` says whether too much or too little money has moved. `jobs.areKnown` is true once a background job was seen to move money. */
   const mayBeOfJob = violation.moved === 'too much' || (violation.code === 'hooks/wrong-balance' && jobs.areKnown);
-  return mayBeOfJob && isTracePlain(trace) && !trace.state.hasManyOrders;
+  return mayBeOfJob && isTracePlain(trace) && !isAmongManyOrders(trace, order);
 }
 
 /** Returns the failure with `needs: 'another replica'` if it comes again on two replicas and not on one. Otherwise it returns the failure unchanged. */

@@ -49,7 +49,6 @@ async function repeatProbe(trial: HooksTrial, twin: Order): Promise<void> {
   const { history } = trial.driver;
   const wasHeld = history.calls.some(({ order, phaseBefore }) => order === twin && phaseBefore === 'held');
   await expectReleased(trial, twin, wasHeld ? 'hooks/hold-left' : 'hooks/overtaken');
-  history.add({ type: 'probe refused', order: twin });
 }
 
 async function repeatCall(trial: HooksTrial, { hook, wasDeclined }: CallRecord, twin: Order): Promise<void> {

@@ -1,6 +1,5 @@
 /**
- * A failure that comes after a wait, or among many orders, need not have anything to do with those: `post` may round just that amount
- * wrongly. So a control run repeats the calls at once, and of many orders only those of the failed one.
+ * A failure that comes after a wait need not have anything to do with that: `post` may round just that amount wrongly. So a control run repeats the calls at once.
  */
 
 import { type HookFailure, withSimplerRun } from '../record/counterexample.ts';
@@ -8,13 +7,13 @@ import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
 
 /**
- * Call this for a failure whose `circumstances.after` is `wait` or `many orders`. If the control run passes, the result has `control: 'passed'`, and the
- * report blames the wait or the number of orders. If the control run has the same violation, the result shows that simpler run.
+ * Call this for a failure whose `circumstances.after` is `wait`. If the control run passes, the result has `control: 'passed'`, and the
+ * report blames the wait. If the control run has the same violation, the result shows that simpler run.
  */
-export async function explainByWaitOrVolume(trial: HooksTrial, failure: HookFailure): Promise<HookFailure> {
-  const { circumstances, violation, order } = failure;
+export async function explainByWait(trial: HooksTrial, failure: HookFailure): Promise<HookFailure> {
+  const { circumstances, violation } = failure;
   const twins = new Twins(trial);
-  const calls = callsToRepeat(failure).filter((called) => circumstances.after === 'wait' || called.order === order);
+  const calls = callsToRepeat(failure);
   const { hasPassed, counterexamples } = await trial.controlRun(async () => {
     trial.driver.beginTrace();
     await twins.repeat(calls);

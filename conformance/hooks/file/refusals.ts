@@ -76,7 +76,7 @@ function rulesOfProviders({ services, ownServices }: Spec): readonly Rule[] {
 const hasExactlyOne = (run: string | undefined, sql: string | undefined): boolean => Boolean(run) !== Boolean(sql);
 
 function rulesOfLedger({ ledger, installed }: Spec): readonly Rule[] {
-  const ofQueries = (['open', 'balance', 'deposit'] as const).flatMap((name): readonly Rule[] => {
+  const ofQueries = (['open', 'balance', 'deposit', 'received'] as const).flatMap((name): readonly Rule[] => {
     if (ledger?.[name] === undefined) return [];
     const { run, sql } = ledger[name];
     // biome-ignore format: each row is a rule

@@ -4,7 +4,7 @@
  * response is definite.
  */
 import type { HookName } from '../../kit/sink/hooks.ts';
-import { newAccount } from '../money/accounts.ts';
+import { type Charge, newAccount } from '../money/accounts.ts';
 import { isCall, type OrderEvent, type Transition } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { hasInvariant } from '../setup/setup.ts';
@@ -76,10 +76,11 @@ export async function applyEvents(trial: HooksTrial, first: Order, path: readonl
   return order;
 }
 
-/** Begins a new trace with an order in the state of this transition. */
-export function orderIn(trial: HooksTrial, { path }: Pick<Transition, 'path'>): Promise<Order> {
+/** Begins a new trace with an order in the state of this transition. It has the account and the amount of `charge`, unless it must lack funds. */
+export function orderIn(trial: HooksTrial, { path }: Pick<Transition, 'path'>, charge?: Charge): Promise<Order> {
   trial.driver.beginTrace();
-  return applyEvents(trial, orderForPath(trial, path), path);
+  const hasSize = charge !== undefined && !path.includes('lack of funds');
+  return applyEvents(trial, hasSize ? trial.driver.furtherOrder({}, charge) : orderForPath(trial, path), path);
 }
 
 /** Returns the only call that can still end the order, or `preferred` if both can. */

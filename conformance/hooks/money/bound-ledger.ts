@@ -20,6 +20,7 @@ export function boundLedger(
     deposit:
       ledger.deposit &&
       ((account, amount) => run(() => ledger.deposit?.({ ...setting, ...fieldsOf(account), amount }))),
+    received: ledger.received && (() => run(() => ledger.received?.({ ...setting, currency: CURRENCY }))),
     act(account, amount, currency = CURRENCY) {
       const fields = { amount, ...fieldsOf(account) };
       if (ledger.act !== undefined) return ledger.act({ ...fields, currency });

@@ -1,20 +1,21 @@
 /**
- * Computes the balance that an account must show from the positions of its orders, and reads the balance that a vendor returns.
+ * Computes the balance that an account must show from the positions of its orders, and compares that with the balance that was read.
  * All functions are pure.
  *
  * For example, an account opens with 1,000. After a hold of 300 and a payment of 200, it must show `{ free: 500, held: 300, paid: 200 }`.
  */
 
-import { excerpt } from '../../../model/excerpt.ts';
-import { intendedNameIfTypo } from '../../../model/nearest-name.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
 import type { Money, Order } from '../record/facts.ts';
 
-const PARTS = ['free', 'held', 'paid'] as const;
+export const SUMS = ['free', 'held', 'paid'] as const;
 
-/** A part that is missing is not compared. */
+/** A sum that is missing is not compared. */
 export type Balance = { readonly free?: number; readonly held?: number; readonly paid?: number };
+/** The pots that an account has, such as `{ cash: 700, bonus: 300 }`. */
+export type Parts = Readonly<Record<string, number>>;
+export type LedgerReading = Balance & { readonly parts?: Parts };
 export type ExpectedBalance = Balance & { readonly free: number };
 
 /** The amount of one order, and where that money is. */
@@ -34,11 +35,36 @@ export function expectedBalance(funds: number, positions: readonly Position[]): 
 }
 
 /**
+ * The expected balance counts an expired hold as given back, but the hooks may keep it until its release. This returns the balance that was found as it would
+ * be without those of these holds that it seems to show still. So with one expired hold of 300, `{ free: 700, held: 300 }` becomes `{ free: 1000, held: 0 }`.
+ */
+export function withoutExpiredHolds(found: Balance, expected: ExpectedBalance, amounts: readonly number[]): Balance {
+  const possibleSums = new Set([0]);
+  for (const amount of amounts) for (const sum of [...possibleSums]) possibleSums.add(sum + amount);
+  const surplus = found.held === undefined ? expected.free - Number(found.free) : found.held - Number(expected.held);
+  const [stillHeld = 0] = [...possibleSums].sort((one, other) => Math.abs(one - surplus) - Math.abs(other - surplus));
+  return {
+    ...found,
+    ...(found.free !== undefined && { free: found.free + stillHeld }),
+    ...(found.held !== undefined && { held: found.held - stillHeld }),
+  };
+}
+
+/** Returns undefined if each part is as it was, and otherwise words that continue "the account". */
+export function describeChangedParts(found: Parts, before: Parts): string | undefined {
+  const names = Object.keys({ ...before, ...found }).filter((name) => (found[name] ?? 0) !== (before[name] ?? 0));
+  const textOf = (parts: Parts): string => names.map((name) => `${name} ${parts[name] ?? 0}`).join(', ');
+  return names.length === 0
+    ? undefined
+    : `has ${textOf(found)}. Expected ${textOf(before)}, as before its orders, which were all released`;
+}
+
+/**
  * Returns undefined if the balance is as expected, and otherwise words that continue "the account", such as "has free 400. Expected free
  * 500".
  */
 export function describeWrongBalance(found: Balance, expected: ExpectedBalance): string | undefined {
-  const compared = PARTS.filter((part) => found[part] !== undefined && expected[part] !== undefined);
+  const compared = SUMS.filter((part) => found[part] !== undefined && expected[part] !== undefined);
   const textOf = (balance: Balance): string => compared.map((part) => `${part} ${balance[part]}`).join(', ');
   if (expected.free < 0)
     return `has ${textOf(found)}. Expected a refusal, since its orders exceed its funds by ${-expected.free}`;
@@ -84,7 +110,7 @@ export interface OpenMove {
  */
 export function mayBeUnderWay(found: Balance, expected: ExpectedBalance, moves: readonly OpenMove[]): boolean {
   if (expected.free < 0) return false;
-  return PARTS.every((part) => {
+  return SUMS.every((part) => {
     const missing = Number(expected[part]) - Number(found[part]);
     /** A post takes from `free` only through its reservation. */
     const changes = moves.map(({ hook, amount }) =>
@@ -110,7 +136,7 @@ export function howMoneyMoved(
   expected: ExpectedBalance,
 ): Circumstances['moved'] {
   if (expected.free < 0) return 'more than the funds';
-  const differences = PARTS.map((part) => ({ part, by: Number(found[part]) - Number(expected[part]) })).filter(
+  const differences = SUMS.map((part) => ({ part, by: Number(found[part]) - Number(expected[part]) })).filter(
     ({ by }) => by !== 0 && !Number.isNaN(by),
   );
   const isOtherAmount = differences.some(({ by }) => by % amount !== 0 || Math.abs(by) > MOST_REPEATS * amount);
@@ -118,28 +144,4 @@ export function howMoneyMoved(
   const excesses = differences.map(({ part, by }) => by * DIRECTIONS[hook][part]);
   if (excesses.every((excess) => excess > 0)) return 'too much';
   return excesses.every((excess) => excess < 0) ? 'too little' : undefined;
-}
-
-/**
- * Reads what `ledger.balance` has returned. So `{ free: "500", held: 300n, paid: null }` gives `{ free: 500, held: 300, paid: 0 }`. It
- * throws an error with advice if the value is no balance. `hadFree` says that an earlier balance of the same ledger had `free`.
- */
-export function parseLedgerBalance(value: unknown, hadFree = false): Balance {
-  const fields: Readonly<Record<string, unknown>> = Object(value);
-  const missing = PARTS.filter((part) => fields[part] === undefined);
-  for (const name of Object.keys(fields)) {
-    const meant = intendedNameIfTypo(name, missing);
-    if (meant !== undefined) throw new Error(`its result has the field ${name}: call that ${meant}`);
-  }
-  if (missing.includes('free') && (hadFree || missing.length > 1))
-    throw new Error(
-      'its result has no field free: return one object { free, held, paid }, or always { held, paid } if your accounts have no funds',
-    );
-  const amountOf = (part: string): number => {
-    const text = String(fields[part] ?? 0);
-    if (text.trim() !== '' && Number.isFinite(Number(text))) return Number(text);
-    throw new Error(`its ${part} is no amount (${excerpt(text)}): return a number, a bigint or digits`);
-  };
-  const given = PARTS.filter((part) => !missing.includes(part));
-  return Object.fromEntries(given.map((part) => [part, amountOf(part)])) as Balance;
 }

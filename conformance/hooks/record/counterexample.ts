@@ -19,6 +19,7 @@ import {
   hasInterruption,
   hasWaited,
   interruptedJobOf,
+  isAmongManyOrders,
   isKillOfService,
 } from './circumstances.ts';
 import type { Order } from './facts.ts';
@@ -48,7 +49,7 @@ export interface FailedCall extends Pick<HookCounterexample, 'order' | 'trace'> 
 }
 
 function circumstancesInTrace({ violation, trace, order }: HookCounterexample): Circumstances {
-  if (trace.state.hasManyOrders) return { after: 'many orders' };
+  if (isAmongManyOrders(trace, order)) return { after: 'many orders' };
   const ofJob = interruptedJobOf(trace, order);
   if (ofJob !== undefined) return ofJob;
   if (hasWaited(trace)) return { after: 'wait', ...(isKillOfService(trace.events.at(-1)) && { killed: 'service' }) };

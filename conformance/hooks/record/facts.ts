@@ -42,6 +42,8 @@ export interface OrderState {
   readonly money: Money;
   /** A reserve has made a hold, or may have made one. */
   readonly mayHaveHeld?: boolean;
+  /** The time of the hold is over, so the hooks may have given its money back. They need not have done so before its release. */
+  readonly mayHaveExpired?: true;
   /** The state in which the ledger has last shown the order. */
   readonly booked?: 'held' | 'paid';
   /** The simulated provider refuses each new hold or payment for this order. */
@@ -71,6 +73,8 @@ export interface InterruptedJob {
 export interface Order extends OrderState {
   /** A *helper* only answers a question of the suite, such as whether the hooks still work. A report shows a helper only if the helper fails. */
   readonly isHelper?: boolean | undefined;
+  /** The order is one of more than a page of equal orders on its account. */
+  readonly isOneOfMany?: boolean | undefined;
   /** The account of the order in the ledger, if there is a ledger. It serves only to tell accounts apart. */
   readonly account?: object | undefined;
   /** Only a reversal, such as a refund, has this: the order whose payment it undoes. */
@@ -147,8 +151,7 @@ export type OrderFact = Readonly<
     /** One of the order's requests has failed permanently, so a refusal is true. */
     | { type: 'failed for good' }
     | { type: 'may lack funds'; at: HookName }
-    /** The hold has rightly expired at the provider. */
-    | { type: 'hold expired' }
+    | { type: 'hold is over' }
     | { type: 'outlived a wait' }
     | { type: 'preface'; text: string }
     | { type: 'job interrupted'; job: InterruptedJob }
@@ -200,8 +203,6 @@ export type CaseFact = Readonly<
   | { type: 'connection lost'; at: number }
   /** The provider is back after many failures in a row. */
   | { type: 'outage ended'; at: number }
-  /** One account gets more orders than a page of a list has. */
-  | { type: 'many orders' }
   /** A balance was right only `ms` after the responses. */
   | { type: 'lag'; ms: number }
   /** These two are lines for a report: something that the case has done, and what became of a request. A note without an order concerns all orders. */

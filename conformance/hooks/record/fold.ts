@@ -47,6 +47,9 @@ function changesByCall({ phase }: OrderState, { hook }: CallRecord): Partial<Ord
 }
 
 function changesByResponse(order: OrderState, hook: HookName, outcome: Outcome): Partial<OrderState> {
+  /** The post of an expired hold may be refused, and has then moved nothing. */
+  if (hook === 'post' && outcome === 'refused' && order.mayHaveExpired && order.money.state === 'held')
+    return { money: { state: 'held' } };
   const mayHaveMadeHold = hook === 'reserve' && outcome !== 'refused' && order.money.state === 'none';
   return { money: moneyAfter(order.money, hook, outcome), mayHaveHeld: order.mayHaveHeld === true || mayHaveMadeHold };
 }
@@ -86,9 +89,8 @@ export function changesOfOrder(order: OrderState, fact: Fact): Partial<OrderStat
       return { hasFailedAtProvider: true };
     case 'may lack funds':
       return { mayBeRefusedAt: fact.at };
-    case 'hold expired':
-      /** Only the simulated provider's books show an expiry, so the money in a ledger stays as it was. */
-      return { phase: 'new' };
+    case 'hold is over':
+      return { mayHaveExpired: true };
     case 'probe refused':
       return { phase: 'released' };
     case 'outlived a wait':
@@ -152,7 +154,6 @@ export interface CaseState {
   /** When a connection to a store was last lost. The store may keep the locks of that connection for a while. */
   readonly connectionLostAt?: number;
   readonly outageEndedAt?: number;
-  readonly hasManyOrders?: true;
   /** The longest lag of a balance. It is undefined while every balance has been right at once. */
   readonly lagMs?: number;
 }
@@ -165,8 +166,6 @@ export function changesOfCase({ kills, lagMs = 0 }: CaseState, fact: CaseFact): 
       return { connectionLostAt: fact.at };
     case 'outage ended':
       return { outageEndedAt: fact.at };
-    case 'many orders':
-      return { hasManyOrders: true };
     case 'lag':
       return { lagMs: Math.max(lagMs, fact.ms) };
     default:

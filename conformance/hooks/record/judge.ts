@@ -152,7 +152,8 @@ function codeOfFalseResponse(
 ): ViolationCode | undefined {
   const { hook, order, outcome } = called;
   const { held = 0, posted = 0 } = after;
-  const isLateReserve = hook === 'reserve' && order.phase !== 'new' && order.phase !== 'held';
+  const isOpen = order.phase === 'new' || (order.phase === 'held' && !order.mayHaveExpired);
+  const isLateReserve = hook === 'reserve' && !isOpen;
   if (held > 1 || posted > 1 || (isLateReserve && order.phase === 'posted' && held > 0)) return 'hooks/twice';
   if (isLateReserve && held > (before.held ?? 0) && (before.endedHolds ?? 0) > 0) return 'hooks/revived';
   /** "unknown" claims nothing. And the kit ignores the response to a reserve that arrives after its post or release. */
@@ -209,10 +210,12 @@ function codeOfFalseDefiniteResponse(
   return hadFault ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
 }
 
-/** A hook may refuse an order that the provider has turned down, or that asks for funds which another order may have taken. */
-function mayRefuse(hook: HookName, { phase, isDeclined, hasFailedAtProvider, mayBeRefusedAt }: OrderState): boolean {
+/** A hook may refuse an order that the provider has turned down, or that asks for funds which it may lack. An expired hold may lack them too. */
+function mayRefuse(hook: HookName, order: OrderState): boolean {
+  const { phase, isDeclined, hasFailedAtProvider, mayBeRefusedAt, mayHaveExpired } = order;
   const isAskingForFunds = phase === (hook === 'reserve' ? 'new' : 'posting');
-  return isDeclined === true || hasFailedAtProvider === true || (hook === mayBeRefusedAt && isAskingForFunds);
+  const mayLackFunds = hook === mayBeRefusedAt || mayHaveExpired === true;
+  return isDeclined === true || hasFailedAtProvider === true || (mayLackFunds && isAskingForFunds);
 }
 
 /**
@@ -236,7 +239,7 @@ export function withPossiblyLostHold(
  * Checks the counts of an order between calls: at most one hold and one effect, a hold only while the order is held, and an effect once it
  * is posted.
  */
-export function judgeBooks({ phase, name }: Order, count: HoldsAndEffects): HookViolation | undefined {
+export function judgeBooks({ phase, name, mayHaveExpired }: Order, count: HoldsAndEffects): HookViolation | undefined {
   const { held, posted, endedHolds = 0 } = count;
   const violation = (hook: HookName, code: ViolationCode, when: string, expected: string): HookViolation => ({
     hook,
@@ -255,7 +258,7 @@ export function judgeBooks({ phase, name }: Order, count: HoldsAndEffects): Hook
   if (phase === 'released' && isHeld && endedHolds > 0)
     return violation('reserve', 'hooks/revived', released, 'no new hold');
   if (phase === 'released' && isHeld) return violation('release', 'hooks/overtaken', released, 'no hold');
-  if (phase === 'held' && held === 0)
+  if (phase === 'held' && held === 0 && !mayHaveExpired)
     return violation('reserve', 'hooks/hold-ends-early', `${name} was reserved`, 'its hold');
   if (phase === 'posted' && posted === 0) return violation('post', 'hooks/forgotten', done, 'its effect');
   return phase === 'posted' && isHeld ? violation('post', 'hooks/hold-left', done, 'no hold') : undefined;

@@ -27,6 +27,9 @@ const fields = z.strictObject({
   lacksFree: flag,
   /** Balances lag behind the responses, so a background job probably finishes the calls. */
   hasJobs: flag,
+  /** The ledger has `received`. With `hasLateReceipts`, a job brings that sum up to date only after minutes or hours. */
+  hasReceived: flag,
+  hasLateReceipts: flag,
   /** A worker waits for jobs at a queue, and may do them so fast that no balance lags. */
   hasWaitingWorker: flag,
   /** The writes of a background job have met faults. */

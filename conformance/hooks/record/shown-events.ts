@@ -91,8 +91,9 @@ function eventsThatMatter(
   const isOfOrder = (event: TraceEvent): boolean => order === undefined || orderOfEvent(event) === order;
   const firstOfOrder = events.findIndex(isOfOrder);
   return events.filter((event, index) => {
-    /** A note without an order, such as a kill, matters once the order exists. */
-    if (event.type === 'note') return isOfOrder(event) || (event.order === undefined && index > firstOfOrder);
+    /** A note without an order, such as a kill, matters once the order exists. One about the calls of other orders matters before that too. */
+    if (event.type === 'note')
+      return isOfOrder(event) || (event.order === undefined && (index > firstOfOrder || event.kind === 'message'));
     if (!isOfOrder(event) || isRedundantTry(event.called, trace)) return false;
     /** The response implies the call, so the start of a call matters only if calls overlap. */
     if (event.type === 'call') return overlapsAnother(event.called, events);

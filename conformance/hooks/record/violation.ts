@@ -32,6 +32,8 @@ export interface HookViolation {
   readonly isLeftToJob?: boolean;
   /** The hold is longer than the longest delay of a timer, and has ended at once. */
   readonly overflowsTimer?: boolean;
+  /** What is wrong, if that is not the payer's three sums. */
+  readonly books?: Circumstances['books'] | undefined;
   /** An invariant has found the violation. A broken invariant stays broken, so no control run can tell anything more. */
   readonly isOfInvariant?: true;
 }
@@ -93,13 +95,21 @@ export const withPreface = (violation: HookViolation, order: Order | undefined):
  * events that the report shows.
  */
 export function reasonFor(violation: HookViolation, circumstances: Circumstances, events: readonly number[]): Reason {
-  const { hook, code, thrown, moved, isLeftToJob, overflowsTimer } = violation;
+  const { hook, code, thrown, moved, books, isLeftToJob, overflowsTimer } = violation;
   const exception = code === 'hooks/throws' && {
     exception: thrown ? thrownText(thrown) : '',
     stack: thrown?.stack.join(', ') ?? '',
   };
   const job = isLeftToJob === true && { job: 'not interrupted' };
   const timer = overflowsTimer === true && { timer: 'overflows' };
-  const facts = { hook, ...exception, ...job, ...timer, ...circumstances, ...(moved && { moved }) };
+  const facts = {
+    hook,
+    ...exception,
+    ...job,
+    ...timer,
+    ...circumstances,
+    ...(moved && { moved }),
+    ...(books && { books }),
+  };
   return { code, facts, events };
 }

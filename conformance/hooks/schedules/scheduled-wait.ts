@@ -6,9 +6,10 @@
  * Only a schedule that the user's own property test has drawn (with fast-check) has this step. The case `hooks-time` tries such a wait
  * already, so the harness's own search is not offered one.
  */
+import { SECOND } from '../../harness/effects-file/lengths.ts';
 import type { Injector } from '../../harness/search/injector.ts';
+import { HistoryWaits } from '../cases/history-waits.ts';
 import { clockOrWhyNot } from '../cases/time.ts';
-import { skipNearExpiry } from '../cases/time-skips.ts';
 import type { Order } from '../record/facts.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -35,11 +36,11 @@ async function clockForWait(trial: HooksTrial): Promise<HooksClock | undefined> 
   return typeof clockOrReason === 'string' ? undefined : clockOrReason;
 }
 
-/** Call this before the first reserve of the schedule, since the time of each hold is counted from now. */
+/** Call this before the first reserve of the schedule. */
 export async function prepareWait(trial: HooksTrial, injector: Injector<string>): Promise<WaitBeforePost> {
   const clock = hasWait(injector) ? await clockForWait(trial) : undefined;
   if (clock === undefined) return async () => {};
-  const beforeFirstHold = clock.now;
+  const waits = new HistoryWaits(trial, () => trial.driver.history.orders);
   /** A run waits only once, since every hold would have expired after a second wait. */
   let hasWaited = false;
   return async (order) => {
@@ -47,6 +48,7 @@ export async function prepareWait(trial: HooksTrial, injector: Injector<string>)
     const dueFault = injector.at(`${order.name} ${PLACE}`, [WAIT.fault]);
     if (dueFault === undefined) return;
     hasWaited = true;
-    await skipNearExpiry(trial, clock, order, beforeFirstHold);
+    await waits.wait({ do: 'wait', seconds: 0, until: 'before the end', ofHolds: order.call.holdMs / SECOND });
+    await waits.restart();
   };
 }

@@ -15,7 +15,7 @@ import { excerpt } from '../../../model/excerpt.ts';
 import { itemsOfOrder } from '../../harness/effects-file/items.ts';
 import type { RouteSpec, Spec } from '../../harness/effects-file/spec.ts';
 import { isEmptyResult, oneLine } from '../../harness/events/records.ts';
-import type { Ledger, LedgerBalance } from '../../harness/hooks-options.ts';
+import type { Ledger, LedgerAmount, LedgerBalance } from '../../harness/hooks-options.ts';
 import { timeoutSignal, within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { filledCommand } from '../../io/launch/filled-command.ts';
@@ -24,6 +24,7 @@ import { stateOfListedItem } from '../../io/listing.ts';
 import { Disk } from '../../io/power/disk.ts';
 import {
   asText,
+  isObject,
   PLACEHOLDER,
   type PlaceholderLookup,
   parseUntrustedJson,
@@ -117,16 +118,25 @@ export const auditFromQueries =
     return undefined;
   };
 
+/** A statement returns a row with one column, and a command prints a number. */
+function onlyValueOf(result: unknown): LedgerAmount {
+  const values = isObject(result) ? Object.values(result) : [result];
+  if (values.length !== 1) throw new Error(`its result has ${values.length} columns: select only the sum`);
+  return values[0] as LedgerAmount;
+}
+
 /** `sampleAct` has the further fields that each act needs. */
 export function ledgerFromQueries(queries: LedgerOfQueries, sampleAct: object | undefined, site: QuerySite): Ledger {
-  const { open, balance, deposit, act, ...sizes } = queries;
+  const { open, balance, deposit, received, act, ...sizes } = queries;
   const valuesOf =
     (fields: object): PlaceholderLookup =>
     (name) =>
       LEDGER_PLACEHOLDERS.includes(name) ? Reflect.get(fields, name) : undefined;
   /** Returns the first row of a statement, or the JSON that a command has printed. Of a JSON list it returns the first item. */
   const resultOf = async (query: Query, fields: object): Promise<unknown> => {
-    const result = parseUntrustedJson(await responseTo(query, valuesOf(fields), site, query === balance));
+    const result = parseUntrustedJson(
+      await responseTo(query, valuesOf(fields), site, query === balance || query === received),
+    );
     return Array.isArray(result) ? result[0] : result;
   };
   return {
@@ -137,6 +147,7 @@ export function ledgerFromQueries(queries: LedgerOfQueries, sampleAct: object | 
     },
     balance: (fields) => resultOf(balance, fields) as Promise<LedgerBalance>,
     ...(deposit && { deposit: (fields) => resultOf(deposit, fields) }),
+    ...(received && { received: (fields) => resultOf(received, fields).then(onlyValueOf) }),
     ...(act && { act: (fields) => ({ ...sampleAct, ...Object(withPlaceholdersFilled(act, valuesOf(fields))) }) }),
   };
 }

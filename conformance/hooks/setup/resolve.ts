@@ -144,9 +144,11 @@ function withEffortOfDefaults({ backends: { vendorService }, replicas }: HooksSe
 /** Cases cannot run side by side if they would share data or a port. */
 function mustRunOneByOne({ backends: { stores, vendorService }, books }: HooksSetup): boolean {
   const sharesStore = [...stores.values()].some(({ isShared }) => isShared);
-  /** An invariant sees all books, so it would take the half-done calls of another case for a violation. */
+  /** An invariant and `received` see all books, so they would take the calls of another case for a violation. */
   const hasInvariantOnSharedBooks =
-    books.always !== undefined || (vendorService !== undefined && books.slowInvariants.length > 0);
+    books.always !== undefined ||
+    books.ledger?.received !== undefined ||
+    (vendorService !== undefined && books.slowInvariants.length > 0);
   return sharesStore || vendorService?.port !== undefined || hasInvariantOnSharedBooks;
 }
 

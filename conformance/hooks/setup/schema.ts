@@ -53,14 +53,15 @@ const objectOf = <Shape extends z.ZodRawShape>(shape: Shape) =>
       issue.code === 'unrecognized_keys' ? unknownField(issue.keys[0] ?? '', Object.keys(shape)) : null,
   });
 
-const LEDGER_FORM = 'give the functions open and balance, and act or deposit if you need them';
+const LEDGER_FORM = 'give the functions open and balance, and act, deposit or received if you need them';
 const ledgerFunction = aFunction(LEDGER_FORM);
 
 // biome-ignore format: each row is a field with its line in the manual
 export const ledgerSchema = z.object({
   open: ledgerFunction.describe('`open({ account, currency, funds })` makes an unused account from which exactly `funds` can be reserved. If it returns a string, a number or a bigint, that value is `account` from then on.'),
-  balance: ledgerFunction.describe("`balance({ account, currency })` returns what can still be reserved (`free`), the sum of the open reservations (`held`), and the sum of the payments (`paid`): at least `free`, or both of the others. Count in the unit of `funds`, a minor unit such as the cent. A driver's string, bigint, decimal or null will do."),
+  balance: ledgerFunction.describe("`balance({ account, currency })` returns what can still be reserved (`free`), the sum of the open reservations (`held`), and the sum of the payments (`paid`): at least `free`, or both of the others. It may add `parts`, such as `{ cash, bonus }`. Count in the unit of `funds`, a minor unit such as the cent. A driver's string, bigint, decimal or null will do."),
   deposit: ledgerFunction.optional().describe('The optional `deposit({ account, amount, currency })` adds `amount` to `free`, by the code with which your application does that. The suite runs such a top-up while a hook is paused, and inside a started service also the other way round.'),
+  received: ledgerFunction.optional().describe('The optional `received({ currency })` returns all that the payees and the house have got, with fees and payouts, less refunds. It is one sum for the whole store.'),
   act: ledgerFunction.optional().describe('The optional `act({ account, amount, currency })` returns the act that takes `amount` from the account. The default is `{ amount, currency, account }`.'),
   maxFunds: atLeast(LEAST_FUNDS).describe(`The most that an account can have: at least ${LEAST_FUNDS}, and 1,000,000 by default. The suite scales its orders to fit.`),
   pastOrders: atLeast(0).describe('How many payments `hooks-many-orders` makes on one account. The default is 110, and 0 with `yesSandbox` or for hooks that run already. The suite does not see where a command or a `provider` connects, so set `yesSandbox` if one of those calls a sandbox.'),
@@ -69,7 +70,7 @@ export const ledgerSchema = z.object({
 /** A ledger may have fields of its own. So only a function whose name resembles a missing one is a mistake, as `acts` in place of `act`. */
 function refuseMisspeltFunction(ledger: unknown, context: z.RefinementCtx): unknown {
   if (!isObject(ledger)) return ledger;
-  const missing = ['open', 'balance', 'deposit', 'act'].filter((name) => ledger[name] === undefined);
+  const missing = ['open', 'balance', 'deposit', 'received', 'act'].filter((name) => ledger[name] === undefined);
   const misspelt = Object.keys(ledger).find((name) => intendedNameIfTypo(name, missing) && isFunction(ledger[name]));
   if (misspelt !== undefined) context.addIssue(unknownField(misspelt, missing));
   return ledger;

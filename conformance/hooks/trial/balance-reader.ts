@@ -18,33 +18,49 @@ import {
   howMoneyMoved,
   mayBeUnderWay,
   openMovesOf,
+  withoutExpiredHolds,
 } from '../money/expected-balance.ts';
-import type { Money, Order } from '../record/facts.ts';
+import { RestingParts } from '../money/resting-parts.ts';
+import type { CallRecord, Money, Order } from '../record/facts.ts';
 import type { HookViolation } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
+
+const isExpiredHold = ({ mayHaveExpired, money }: Order): boolean => mayHaveExpired === true && money.state === 'held';
+const isPayment = ({ parent, money }: Order): boolean => parent === undefined && money.state === 'paid';
+
+const amountsOf = ({ orders }: TestAccount, isWanted: (order: Order) => boolean): readonly number[] =>
+  [...orders].flatMap(([order, amount]) => (isWanted(order) ? amount : []));
+
+const hasOpenCall = ({ orders }: TestAccount, calls: readonly CallRecord[]): boolean =>
+  calls.some(({ order, outcome }) => outcome === undefined && orders.has(order));
 
 export class BalanceReader {
   /** The accounts whose money has not moved yet, and whose job could not be given all its time. A right balance takes an account out. */
   readonly undecidedAccounts = new Set<TestAccount>();
   private readonly driver: HooksDriver;
-  /** The balance that was read last. */
+  /** The balance that was read last, without the expired holds that it still shows. */
   private lastBalance: Balance | undefined;
+  /** Its three sums were right, so any difference is one of its `parts`. */
+  areOnlyPartsWrong = false;
+  private readonly parts: RestingParts;
 
   constructor(driver: HooksDriver) {
     this.driver = driver;
+    this.parts = new RestingParts(driver.skippedMs);
   }
 
   /**
-   * An order's `money.state` is where the responses say that its money is, and an order with a `parent` is a refund. With `instead`, this returns what the
-   * account would show if one order were in another state.
+   * An order's `money.state` is where the responses say that its money is, and an order with a `parent` is a refund. A hold that may have expired counts as
+   * given back. With `instead`, this returns what the account would show if one order were in another state.
    */
   expectedBalanceOf(
     { funds, orders }: TestAccount,
     instead?: { order: Order; state: Money['state'] },
   ): ExpectedBalance {
+    const stateOf = (order: Order): Money['state'] => (isExpiredHold(order) ? 'released' : order.money.state);
     const positions = [...orders].map(([order, amount]) => ({
       amount,
-      state: order === instead?.order ? instead.state : order.money.state,
+      state: order === instead?.order ? instead.state : stateOf(order),
       isRefund: order.parent !== undefined,
     }));
     return expectedBalance(funds, positions);
@@ -57,13 +73,21 @@ export class BalanceReader {
 
   /** Reads the balance. Returns undefined if it is right, and otherwise words that continue "the account". */
   async differenceIn(account: TestAccount): Promise<string | undefined> {
-    const { accounts } = this.driver;
-    if (accounts === undefined || accounts.hasActNotFromLedger) return undefined;
+    const { accounts, ages } = this.driver;
+    if (accounts === undefined || accounts.hasActNotFromLedger || account.isLeftOut) return undefined;
+    const { parts, ...found } = await accounts.balanceOf(account);
+    ages.noteExpiries();
     const expected = this.expectedBalanceOf(account);
-    this.lastBalance = await accounts.balanceOf(account);
-    const difference = describeWrongBalance(this.lastBalance, expected);
-    if (difference === undefined) this.noteBooked(account);
-    return difference;
+    const expired = amountsOf(account, isExpiredHold);
+    this.lastBalance = withoutExpiredHolds(found, expected, expired);
+    this.areOnlyPartsWrong = describeWrongBalance(this.lastBalance, expected) === undefined;
+    if (this.areOnlyPartsWrong) {
+      const ofParts = parts && this.parts.differenceIn(account, parts);
+      if (ofParts === undefined) this.noteBooked(account);
+      return ofParts;
+    }
+    const mayStillShow = expired.length === 0 || expected.free < 0 ? '' : ', or some expired holds still held';
+    return `${describeWrongBalance(found, expected)}${mayStillShow}`;
   }
 
   /** Records that the ledger has shown the right balance for each order of the account. */
@@ -77,11 +101,48 @@ export class BalanceReader {
    * the ledger has not shown yet.
    */
   async isMoneyUnderWay(account: TestAccount): Promise<boolean> {
-    if ((await this.differenceIn(account)) === undefined) return false;
+    const { calls } = this.driver.history;
+    const [callsBefore, hadOpenCall] = [calls.length, hasOpenCall(account, calls)];
+    if ((await this.differenceIn(account)) === undefined || this.areOnlyPartsWrong) return false;
+    /** A read that has raced with a call may show the account before that call or after it. */
+    if (hadOpenCall || calls.slice(callsBefore).some(({ order }) => account.orders.has(order))) return false;
     const moves = [...account.orders].flatMap(([order, amount]) =>
       openMovesOf(order).map((hook) => ({ hook, amount })),
     );
     return mayBeUnderWay(this.lastBalance ?? {}, this.expectedBalanceOf(account), moves);
+  }
+
+  /** Returns the open hold whose end would explain the balance that was read last. Only time ends a hold, so the hold must have outlived a wait or a timer. */
+  holdThatHasEnded(account: TestAccount): Order | undefined {
+    const mayHaveEnded = (order: Order): boolean =>
+      order.money.state === 'held' &&
+      !order.mayHaveExpired &&
+      (order.outlived !== undefined || this.driver.ages.mayHaveOverflowed(order));
+    const holds = [...account.orders.keys()].filter(mayHaveEnded);
+    const amounts = amountsOf(account, mayHaveEnded);
+    const sum = amounts.reduce((total, amount) => total + amount, 0);
+    const { free, held = 0, ...rest } = this.expectedBalanceOf(account);
+    const withoutHolds = { ...rest, free: free + sum, held: held - sum };
+    const found = withoutExpiredHolds(this.lastBalance ?? {}, withoutHolds, amounts);
+    return free >= 0 && describeWrongBalance(found, withoutHolds) === undefined ? holds[0] : undefined;
+  }
+
+  /** Returns a payment that the service may have deleted for its age, if the balance that was read last has less `paid` than it must. */
+  paymentThatIsForgotten(account: TestAccount): Order | undefined {
+    const { paid } = expectedBalance(
+      0,
+      amountsOf(account, isPayment).map((amount) => ({ amount, state: 'paid' })),
+    );
+    const isLower = Number(this.lastBalance?.paid) < Number(paid);
+    return [...account.orders.keys()].find(
+      (order) => isLower && isPayment(order) && this.driver.ages.mayBeForgotten(order),
+    );
+  }
+
+  /** True if the balance that was read last has more free funds than it must, or if the orders exceed the funds. */
+  hasGainedFunds(account: TestAccount): boolean {
+    const { free } = this.expectedBalanceOf(account);
+    return free < 0 || Number(this.lastBalance?.free) > free;
   }
 
   /**
@@ -96,7 +157,7 @@ export class BalanceReader {
   ): HookViolation['moved'] {
     const expected = this.expectedBalanceOf(account);
     const isOverdrawn = expected.free < 0;
-    if (!isOverdrawn && !isCausedByCalls) return undefined;
+    if (this.areOnlyPartsWrong || (!isOverdrawn && !isCausedByCalls)) return undefined;
     const wasRefused = order.money.state === 'none';
     const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
     return howMoneyMoved(hook, amount, this.lastBalance ?? expected, expected);

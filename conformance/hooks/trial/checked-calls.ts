@@ -10,7 +10,7 @@
  */
 
 import { preciseTime, sleep } from '../../io/clock.ts';
-import { NotApplicable } from '../../io/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hookNameOfCall, isDefinite } from '../record/calls.ts';
 import type { HoldsAndEffects } from '../record/count.ts';
@@ -28,7 +28,7 @@ import { judgeChanges } from '../record/judge-changes.ts';
 import { MAX_TRYING_MS, RETRY_DELAYS_MS } from '../record/retries.ts';
 import { type HookViolation, RULE_OF_HOOK } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
-import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
+import { isRefusalOfNewOrder, isRefusedByLimit, lackOfFundsBehind, mayMeetLimit } from './lack-of-funds.ts';
 import type { MoneyComparison } from './money-comparison.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -93,7 +93,7 @@ export class CheckedCalls {
     if (driver.hasProviderRecords && driver.provider.hasGuessedSender)
       throw new NotApplicable('its requests do not say which key they are for');
     const refusal = results.find(({ called, after }) => isRefusalOfNewOrder(called, after, driver.fixture.canReserve));
-    if (refusal !== undefined && !driver.hasProviderRecords) await this.endIfFundsAreUsedUp(refusal.called);
+    if (refusal !== undefined) await this.explainRefusal(refusal.called);
     for (const [index, { called, after }] of results.entries()) {
       /** "not now" speaks only for the requests of its own call. Concurrent calls for one order send requests that look alike. */
       const sharesOrder = completed.some((other) => other !== called && other.order === called.order);
@@ -108,6 +108,7 @@ export class CheckedCalls {
   async checkBooks(order: Order): Promise<HoldsAndEffects> {
     await this.parts.driver.letProviderCatchUp();
     const count = await this.parts.driver.count(order);
+    this.parts.driver.ages.noteExpiries();
     this.parts.verdict.report(judgeBooks(order, count), order);
     return count;
   }
@@ -163,9 +164,25 @@ export class CheckedCalls {
     this.parts.verdict.report({ ...violation, saw }, called);
   }
 
-  /** Ends the case without a verdict if the hooks refuse every new order, as they rightly do once their funds or stock are used up. */
-  private async endIfFundsAreUsedUp(refused: CompletedCall): Promise<void> {
-    const lackOfFunds = await lackOfFundsBehind(refused, this.parts.driver);
+  /**
+   * Allows the refusal of a new order if the funds or a limit of the service explain it. Ends the case without a verdict if the hooks refuse every new order, as
+   * they rightly do once their stock is used up. Any other refusal is left to the duties.
+   */
+  private async explainRefusal(refused: CompletedCall): Promise<void> {
+    const { driver, money } = this.parts;
+    const { hook, order } = refused;
+    if (mayMeetLimit(order, driver)) {
+      const isUsual = driver.accounts?.chargeOfOrder(order)?.isUsual === true;
+      const mayLackFunds = !isUsual && !money.isSurelyCovered(order);
+      if (!mayLackFunds && !(await isRefusedByLimit(refused, driver))) return;
+      /** Only a generated history can go on without its order. */
+      if (isUsual)
+        throw new NotReached(
+          `${hook} refuses a second order of one account, which this case needs: raise that limit for the test`,
+        );
+      return driver.history.add({ type: 'may lack funds', order, at: hook });
+    }
+    const lackOfFunds = driver.hasProviderRecords ? undefined : await lackOfFundsBehind(refused, driver);
     if (lackOfFunds === undefined) return;
     this.parts.verdict.noteCallNotDone(refused.hook, refused.order, 'refused');
     throw lackOfFunds;

@@ -6,8 +6,8 @@
  * A balance may *lag* behind the responses, so a difference counts only if it lasts. Once a balance was seen to lag, the case compares only
  * at its end, so that it does not wait after every call.
  *
- * This file decides when to compare, and which call to blame. `balance-reader.ts` knows the expected balances and reads the real ones, and
- * `job-retries.ts` decides whether missing money may still be moved by the retry of a job.
+ * This file decides when to compare. `balance-reader.ts` knows the expected balances and reads the real ones, `received-sum.ts` does that for the payees,
+ * `job-retries.ts` decides whether missing money may still be moved by the retry of a job, and `balance-blame.ts` names the hook.
  *
  * A `BooksCheck` is a check that resolves with what is wrong, or with undefined. `account.suspect` is the first call that was interrupted since the balance
  * was last right. `balances.undecidedAccounts` has the accounts whose job could not be given all its time.
@@ -17,21 +17,25 @@ import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
 import { isPostOfReleasedKey } from '../record/calls.ts';
-import { hasInterruption, hasReservedAfterRelease, traceOfLostJob } from '../record/circumstances.ts';
+import { hasInterruption, traceOfLostJob } from '../record/circumstances.ts';
 import type { CallRecord, CompletedCall, Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { startOfExperiment, traceOf } from '../record/trace.ts';
 import { callText, type HookViolation } from '../record/violation.ts';
 import type { BooksCheck } from '../setup/queries.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
+import { blameForBalance } from './balance-blame.ts';
 import type { BalanceReader } from './balance-reader.ts';
+import { unlessAccountIsNotJudged } from './doubts.ts';
 import type { HooksDriver } from './driver.ts';
 import type { Invariants } from './invariants.ts';
 import type { JobRetries } from './job-retries.ts';
+import type { ReceivedSum } from './received-sum.ts';
 import type { Verdict } from './verdict.ts';
 
 /** The wait for a lagging balance is this many times the longest lag that was seen. */
 const LAG_MARGIN = 1.5;
+const SHORT_LAG_MS = 200;
 
 /** A call that may have moved money. A report on that call shows the first `factCount` facts of the history. */
 interface Move {
@@ -44,6 +48,7 @@ interface Parts {
   readonly jobs: BackgroundJobs;
   readonly balances: BalanceReader;
   readonly verdict: Verdict;
+  readonly received: ReceivedSum;
   /** Without this part, money that has not moved after its lag is lost. */
   readonly retries?: JobRetries;
   readonly invariants?: Invariants;
@@ -53,18 +58,20 @@ interface Parts {
 type Blame = Omit<HookViolation, 'saw'>;
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
-async function findingAfterLag(check: BooksCheck): Promise<string | undefined> {
+async function findingAfterLag(check: BooksCheck, mostLagMs = MAX_LAG_MS): Promise<string | undefined> {
   let wrong: string | undefined;
   await waitUntil(async () => {
     wrong = await check();
     return wrong === undefined;
-  }, MAX_LAG_MS);
+  }, mostLagMs);
   return wrong;
 }
 
 export class MoneyComparison {
   /** While this is true, neither a balance nor an invariant fails the run. */
   isStopped = false;
+  /** If no balance of the case has lagged, a wrong one gets only a moment. That is for runs which cannot change the verdict. */
+  trustsPromptness = false;
   private readonly parts: Parts;
   /** The last move on each account that is still compared. */
   private readonly lastMoves = new Map<TestAccount, Move>();
@@ -72,7 +79,10 @@ export class MoneyComparison {
   private readonly uncompared = new Set<TestAccount>();
   /** The last move on any account. */
   private lastMove: Move | undefined;
+  /** The move after which `received` was first seen to lack money. */
+  private moveBeforeShortfall: Move | undefined;
   private isInvariantUnchecked = false;
+  private isReceivedUnchecked = false;
   private isPostponed = false;
 
   constructor(parts: Parts) {
@@ -89,6 +99,7 @@ export class MoneyComparison {
     const account = this.accountOf(called.order);
     this.lastMove = this.moveUpToNow(called);
     this.isInvariantUnchecked = true;
+    this.isReceivedUnchecked ||= called.hook !== 'reserve';
     if (account === undefined) return;
     this.lastMoves.set(account, this.lastMove);
     this.uncompared.add(account);
@@ -102,13 +113,18 @@ export class MoneyComparison {
     this.parts.driver.accounts?.markSuspectCall(hook, order);
   }
 
-  /** Compares the accounts that have had a call since the last comparison, and checks `always`. */
+  /** Compares the accounts that have had a call since the last comparison, and checks `always` and `received`. */
   async compareAfterCalls(): Promise<void> {
     for (const account of this.uncompared) {
       /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
       const isOverdrawn = this.parts.balances.expectedBalanceOf(account).free < 0;
       if (this.lagMs === undefined || isOverdrawn) await this.compare(account);
     }
+    await this.checkInvariantAfterCalls();
+    if (this.isReceivedUnchecked && this.lagMs === undefined) await this.compareReceived();
+  }
+
+  async checkInvariantAfterCalls(): Promise<void> {
     if (this.isInvariantUnchecked && this.lagMs === undefined)
       await this.checkInvariants(this.parts.invariants?.cheapCheck);
   }
@@ -122,11 +138,11 @@ export class MoneyComparison {
   /** Compares every account, since a call or a timer may have changed that of another order. `when` begins the message of a wrong balance. */
   async compareAll(blame?: Blame, when?: string): Promise<void> {
     const { invariants } = this.parts;
-    /** A lagging balance may be right only because it is old, so this first waits for the lag. */
-    if (this.lagMs !== undefined) await sleep(Math.min(MAX_LAG_MS, LAG_MARGIN * this.lagMs));
+    await this.waitForLag();
     for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
     if (this.lagMs !== undefined) await this.checkInvariants(invariants?.fullCheck);
     else if (this.isInvariantUnchecked) await this.checkInvariants(invariants?.cheapCheck);
+    await this.compareReceived();
   }
 
   /** Compares every account at the end of a case, after a day if a job may have been interrupted. Returns a line for `Not tested` if no day could pass. */
@@ -135,6 +151,7 @@ export class MoneyComparison {
     const hasAnythingToCompare = this.lastMoves.size > 0 || invariants?.fullCheck !== undefined;
     if (!this.isStopped && hasAnythingToCompare) await retries?.passLastDay();
     await this.compareAll();
+    await this.compareReceived({ isLast: true });
     return retries?.gap;
   }
 
@@ -145,6 +162,59 @@ export class MoneyComparison {
     if (account === undefined || move === undefined) return;
     this.lastMoves.set(account, this.moveUpToNow(move.called));
     await this.compare(account);
+  }
+
+  /** If balances lag, this compares the accounts of these orders once the lag is over. Otherwise each call has been followed by its comparison. */
+  async compareAfterLag(orders: readonly Order[]): Promise<void> {
+    if (this.lagMs === undefined || orders.length === 0) return;
+    await this.waitForLag();
+    for (const order of orders) await this.compareAccountOf(order);
+  }
+
+  /** Compares `ledger.received` with the payments so far. With `isLast`, money that is missing gets its day now, and not at the end of the case. */
+  async compareReceived({ isLast = false } = {}): Promise<void> {
+    const { received, balances, verdict } = this.parts;
+    const mayWait = received.isPostponed || received.isLate;
+    if (this.isStopped || this.isPostponed || !received.isChecked || (mayWait && !isLast)) return;
+    if (this.lastMove === undefined || !balances.isCertain(received.orders) || balances.undecidedAccounts.size > 0)
+      return;
+    this.isReceivedUnchecked = false;
+    const difference = await (mayWait ? received.difference() : this.confirmedFinding(() => received.difference()));
+    const move = this.moveBeforeShortfall ?? this.lastMove;
+    this.moveBeforeShortfall = undefined;
+    const ruling = difference === undefined ? 'right' : await received.ruleOn(difference, isLast);
+    if (ruling === 'later') this.moveBeforeShortfall = move;
+    if (typeof ruling === 'object') verdict.warn(ruling);
+    if (ruling !== 'violation') return;
+    /** A job does the work of the post, whichever hook has run last. */
+    const { hook, order } = move.called;
+    const isOfJob = received.isLate || this.lagMs !== undefined;
+    const blame = isOfJob ? ({ hook: 'post', isOfInvariant: true } as const) : { hook: hookFor(hook, order.call) };
+    const saw = `${isOfJob ? 'Once the jobs had run' : `After ${callText(move.called)}`}, ${difference}.`;
+    this.report({ ...blame, code: 'hooks/wrong-balance', books: 'received', saw }, move, order);
+  }
+
+  /** True unless the account of the order is left out of the comparisons. Without a ledger, no account is. */
+  isCompared(order: Order): boolean {
+    const account = this.accountOf(order);
+    return !this.isStopped && (account === undefined || this.lastMoves.has(account));
+  }
+
+  /** Returns what the account has free by the responses so far, once its expired holds are given back. */
+  freeFundsOf(account: TestAccount): number {
+    return this.parts.balances.expectedBalanceOf(account).free;
+  }
+
+  /** True if the funds cover this new order, also while expired holds are still held, and while a job has yet to give other money back. */
+  isSurelyCovered(order: Order): boolean {
+    const account = this.accountOf(order);
+    if (account === undefined || this.parts.driver.accounts?.showsFreeFunds === false) return true;
+    const mayStillBeHeld = ({ money, mayHaveExpired, parent }: Order): boolean => {
+      const isGivenBack = money.state === 'released' || (parent !== undefined && money.state === 'paid');
+      return money.state === 'held' ? mayHaveExpired === true : isGivenBack && this.lagMs !== undefined;
+    };
+    const inDoubt = [...account.orders].reduce((sum, [each, amount]) => sum + (mayStillBeHeld(each) ? amount : 0), 0);
+    return (account.orders.get(order) ?? 0) <= this.freeFundsOf(account) - inDoubt;
   }
 
   /** From now on, balances are compared only on request, since a job moves the money. */
@@ -166,19 +236,6 @@ export class MoneyComparison {
     const account = this.accountOf(order);
     this.ignoreAccountOf(order);
     return account && findingAfterLag(() => this.parts.balances.differenceIn(account));
-  }
-
-  /**
-   * Returns what is wrong with this account or with the invariant, as a clause, without failing the run. It returns undefined if nothing
-   * is, or if a call is still uncertain.
-   */
-  async problemOfAccount(account: TestAccount): Promise<string | undefined> {
-    const { balances, invariants } = this.parts;
-    if (!balances.isCertain(account.orders.keys())) return undefined;
-    const difference = await findingAfterLag(() => balances.differenceIn(account));
-    return difference === undefined
-      ? invariants?.cheapCheck && findingAfterLag(invariants.cheapCheck)
-      : `the account ${difference}`;
   }
 
   /** Returns whether `paid` shows that an unclear post of this order has taken effect. */
@@ -205,6 +262,7 @@ export class MoneyComparison {
   /** Like `ignoreAccountOf`, for an account whose balance the responses do not tell. Its unclear calls keep no invariant from being checked. */
   markUnpredictable(order: Order): void {
     this.ignoreAccountOf(order);
+    this.parts.received.stop();
     for (const each of this.accountOf(order)?.orders.keys() ?? [])
       this.parts.driver.history.add({ type: 'left out of the balance', order: each });
   }
@@ -217,8 +275,9 @@ export class MoneyComparison {
   async withoutComparing(work: () => Promise<void>): Promise<void> {
     const wasStopped = this.isStopped;
     this.isStopped = true;
-    await work();
-    this.isStopped = wasStopped;
+    await work().finally(() => {
+      this.isStopped = wasStopped;
+    });
   }
 
   /** Runs the work, and compares only at its end. Unlike under `withoutComparing`, the ledger is still read to judge a lookup. */
@@ -229,6 +288,11 @@ export class MoneyComparison {
     });
     await this.compareAfterCalls();
     return result;
+  }
+
+  /** A lagging balance may be right only because it is old. */
+  private async waitForLag(): Promise<void> {
+    if (this.lagMs !== undefined) await sleep(Math.min(MAX_LAG_MS, LAG_MARGIN * this.lagMs));
   }
 
   private accountOf(order: Order): TestAccount | undefined {
@@ -244,7 +308,8 @@ export class MoneyComparison {
     const { driver, jobs } = this.parts;
     const [move, began] = [this.lastMove, preciseTime()];
     if ((await check()) === undefined) return undefined;
-    const wrong = await findingAfterLag(check);
+    const isPrompt = this.trustsPromptness && this.lagMs === undefined && !jobs.areKnown;
+    const wrong = await findingAfterLag(check, isPrompt ? SHORT_LAG_MS : MAX_LAG_MS);
     if (wrong === undefined) driver.history.add({ type: 'lag', ms: preciseTime() - began });
     jobs.areKnown ||= wrong === undefined && !hasInterruption(driver.history);
     return move === this.lastMove && driver.openCalls === 0 ? wrong : undefined;
@@ -252,13 +317,21 @@ export class MoneyComparison {
 
   /** Fails the run if the balance of the account stays wrong. With `blame`, no job can excuse a wrong balance. */
   private async compare(account: TestAccount, blame?: Blame, when?: string): Promise<void> {
-    const { balances, retries } = this.parts;
+    const { balances, retries, verdict } = this.parts;
     const move = this.lastMoves.get(account);
     if (this.isStopped || this.isPostponed) return;
-    if (move === undefined || !balances.isCertain(account.orders.keys())) return;
+    if (move === undefined || !verdict.isJudged(move.called.order) || !balances.isCertain(account.orders.keys()))
+      return;
     const wasRightAfterMove = !this.uncompared.delete(account);
     const check: BooksCheck = () => balances.differenceIn(account);
-    const found = await (balances.undecidedAccounts.has(account) ? check() : this.confirmedFinding(check));
+    /** No lag brings a deleted payment back, and a service that deletes has lost those of many accounts. */
+    const needsNoWait =
+      verdict.warnings.has('forgets-keys') &&
+      (await check()) !== undefined &&
+      balances.paymentThatIsForgotten(account) !== undefined;
+    const found = await (balances.undecidedAccounts.has(account) || needsNoWait
+      ? check()
+      : this.confirmedFinding(check));
     if (found !== undefined) await retries?.catchUpWithStores(account);
     if (found !== undefined && blame === undefined) await retries?.lookForUnknownJob(account, found);
     const isLeftToJob = found !== undefined && blame === undefined && retries?.mayJobRetry === true;
@@ -271,22 +344,9 @@ export class MoneyComparison {
     if (difference === undefined) return;
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
     const isCausedByCalls = isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined);
-    const violation = { ...this.blameFor(account, suspect, isCausedByCalls), ...blame, isLeftToJob };
-    this.report({ ...violation, moment, saw: `${moment}, the account ${difference}.` }, move, suspect.order);
-  }
-
-  /** Says which hook has left the wrong balance that was read last, and how. */
-  private blameFor(account: TestAccount, suspect: Pick<CallRecord, 'hook' | 'order'>, isCausedByCalls: boolean): Blame {
-    const { driver, balances } = this.parts;
-    const { order } = suspect;
-    const wasOvertaken = hasReservedAfterRelease(driver.history, order);
-    /** A job that ends an expired hold does the work of `release`. */
-    const hook = wasOvertaken || order.interruptedJob?.job === 'timed' ? 'release' : hookFor(suspect.hook, order.call);
-    return {
-      hook,
-      code: wasOvertaken ? 'hooks/overtaken' : 'hooks/wrong-balance',
-      moved: balances.howMuchMoved(account, order, hook, isCausedByCalls),
-    };
+    const { order, ...suspected } = blameForBalance({ account, suspect, isCausedByCalls }, this.parts.driver, balances);
+    const violation = { ...suspected, ...blame, isLeftToJob, moment, saw: `${moment}, the account ${difference}.` };
+    await unlessAccountIsNotJudged(Promise.try(() => this.report(violation, move, order)));
   }
 
   private async checkInvariants(audit: BooksCheck | undefined): Promise<void> {
@@ -302,7 +362,7 @@ export class MoneyComparison {
     const { hook, order } = move.called;
     const saw = `After ${callText(move.called)}, ${wrong}`;
     this.report(
-      { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance', saw, isOfInvariant: true },
+      { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance', books: 'always', saw, isOfInvariant: true },
       move,
       order,
     );

@@ -6,6 +6,7 @@
  * checks no invariant, since a broken invariant stays broken.
  */
 import type { HookCounterexample } from '../record/counterexample.ts';
+import type { Learnt } from '../record/learnt.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import { BalanceReader } from './balance-reader.ts';
 import { CheckedCalls } from './checked-calls.ts';
@@ -13,6 +14,7 @@ import type { HooksDriver } from './driver.ts';
 import type { Invariants } from './invariants.ts';
 import { JobRetries } from './job-retries.ts';
 import { MoneyComparison } from './money-comparison.ts';
+import { ReceivedSum } from './received-sum.ts';
 import { waitsForRecovery } from './recovery.ts';
 import { Verdict } from './verdict.ts';
 
@@ -21,6 +23,7 @@ export interface CheckedRun {
   readonly calls: CheckedCalls;
   /** Compares balances, and checks invariants. */
   readonly money: MoneyComparison;
+  readonly received: ReceivedSum;
   readonly verdict: Verdict;
 }
 
@@ -30,19 +33,26 @@ export interface ControlResult {
   readonly counterexamples: readonly HookCounterexample[];
 }
 
-export function runOfCase(driver: HooksDriver, jobs: BackgroundJobs, invariants: Invariants): CheckedRun {
+export function runOfCase(
+  driver: HooksDriver,
+  jobs: BackgroundJobs,
+  invariants: Invariants,
+  learnt: Learnt,
+): CheckedRun {
   const verdict = new Verdict(driver);
   const balances = new BalanceReader(driver);
   const retries = new JobRetries(driver, jobs, balances);
-  const money = new MoneyComparison({ driver, jobs, balances, verdict, retries, invariants });
+  const received = new ReceivedSum(driver, jobs, learnt.hasLateReceipts);
+  const money = new MoneyComparison({ driver, jobs, balances, verdict, received, retries, invariants });
   const recovery = (tries: number): Promise<boolean> => waitsForRecovery(driver, jobs, tries);
-  return { verdict, money, calls: new CheckedCalls({ driver, money, verdict, recovery }) };
+  return { verdict, money, received, calls: new CheckedCalls({ driver, money, verdict, recovery }) };
 }
 
 /** Returns the parts of a control run. If the run of the case has stopped comparing balances, they would tell nothing in the control run either. */
 export function controlRunAfter(ofCase: CheckedRun, driver: HooksDriver, jobs: BackgroundJobs): CheckedRun {
   const verdict = new Verdict(driver);
-  const money = new MoneyComparison({ driver, jobs, balances: new BalanceReader(driver), verdict });
+  const received = new ReceivedSum(driver, undefined, ofCase.received.isLate);
+  const money = new MoneyComparison({ driver, jobs, balances: new BalanceReader(driver), verdict, received });
   if (ofCase.money.isStopped) money.stopComparing();
-  return { verdict, money, calls: new CheckedCalls({ driver, money, verdict }) };
+  return { verdict, money, received, calls: new CheckedCalls({ driver, money, verdict }) };
 }

@@ -7,11 +7,17 @@ import { startWithEitherHost } from './either-host.ts';
 import { findRecords } from './find-records.ts';
 import type { Invariants } from './invariants.ts';
 import type { MoneyComparison } from './money-comparison.ts';
+import type { CheckedRun } from './run.ts';
 
 /** Starts the hooks. In the first case of a run, it also finds out what shows their holds and effects. */
-export async function startHooks(driver: HooksDriver, money: MoneyComparison, invariants: Invariants): Promise<void> {
+export async function startHooks(
+  driver: HooksDriver,
+  { money, received }: CheckedRun,
+  invariants: Invariants,
+): Promise<void> {
   await startWithEitherHost(driver);
   await invariants.begin();
+  await received.begin();
   driver.records ??= await findRecords(driver, (order) => checkInvariantAfter(order, money, invariants));
 }
 
@@ -20,9 +26,8 @@ export async function startHooks(driver: HooksDriver, money: MoneyComparison, in
  * case repeats such calls on its own accounts. But an invariant breaks only once, so its failure is recorded now, and fails the case.
  */
 async function checkInvariantAfter(order: Order, money: MoneyComparison, invariants: Invariants): Promise<void> {
-  /** `ignoreAccountOf` takes the account out of the comparisons, so that `compareAfterCalls` checks only the invariant. */
   money.ignoreAccountOf(order);
-  await money.compareAfterCalls().catch(() => {
+  await money.checkInvariantAfterCalls().catch(() => {
     invariants.wasBrokenBefore = true;
   });
 }

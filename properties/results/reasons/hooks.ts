@@ -42,6 +42,8 @@ export type Circumstances = {
     /** An earlier call has responded with its SQL transaction open. */
     | 'open transaction'
     | 'many orders'
+    /** Several lookups of the key have run at once, before its post and after it. */
+    | 'concurrent lookups'
     /** The run shows no cause. */
     | 'unknown';
   /** Where the call has met its fault or its kill. */
@@ -66,6 +68,8 @@ export type Circumstances = {
   readonly needs?: 'another replica';
   /** The response of the interrupted call, or else of the blamed hook's last call. */
   readonly response?: string;
+  /** The payer's three sums are right. What is wrong is the invariant `always`, the sum `received`, or the `parts` of the balance. */
+  readonly books?: 'always' | 'received' | 'parts';
   /** How much money the blamed hook has moved, if the books show that. */
   readonly moved?: 'too much' | 'too little' | 'another amount' | 'more than the funds' | 'a new reservation';
   /**

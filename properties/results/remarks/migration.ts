@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { type Remark, remark, remarkSchema } from './index.ts';
 
 /** No run raises these ids, but a stored file may accept them. */
-export const RETIRED_IDS: readonly string[] = ['newer-contract'];
+export const RETIRED_IDS: readonly string[] = ['newer-contract', 'refusal-after-many-orders'];
 
 /** A remark in the journal of a shard or of a killed run. Before release 0.11.0 only its text was stored. */
 export const storedRemarkSchema: z.ZodType<Remark> = z.union([

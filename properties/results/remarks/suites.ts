@@ -9,9 +9,14 @@ import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
 export const SUITE_REMARKS = {
   'balance-after-many-orders': warning('After many orders of one account, the balance differs from what is due.'),
-  'refusal-after-many-orders': warning('After many orders of one account, a hook refuses. The subject is the hook.'),
   'no-outcome-after-many-orders': warning(
     'After many orders of one account, a hook gives no definite response at any try. The subject is the hook.',
+  ),
+  'forgets-keys': warning(
+    '26 hours or more after an order has ended, the service no longer knows its key or its payment.',
+  ),
+  'received-differs': warning(
+    '`ledger.received` has not grown by what was paid, but others may pay into the same books, or a job could not be given its time.',
   ),
   'obeys-any-caller': warning('Hooks over HTTP obey a call that lacks the right `Finality-Secret`.'),
   'clock-not-moved': warning(

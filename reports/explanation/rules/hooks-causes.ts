@@ -83,7 +83,11 @@ function findingOf(facts: Facts): string | undefined {
         : undefined;
     case 'many orders':
       return control === 'passed'
-        ? 'it fails on an account with many orders. The calls of that order pass on a new account'
+        ? 'it fails on an account with many orders. The same calls pass without those orders'
+        : undefined;
+    case 'concurrent lookups':
+      return control === 'passed'
+        ? 'it fails if several lookups of the key run at once. The same calls pass with one lookup at a time'
         : undefined;
     default: {
       const interruption = control === 'none' ? undefined : interruptionOf(facts);

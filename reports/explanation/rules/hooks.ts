@@ -82,7 +82,18 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, fix?: string])[]
     `repair the request of {hook}, and let it understand each final reply, also that to a repeat; docs/hooks.md says how each response is written. ${IF_OPEN}`],
 ];
 
+/** The payer's three sums are right. A job may have done the harm, so only the last headline names a hook. */
+const HARMS_OF_OTHER_BOOKS = {
+  always: 'the books break the invariant `always`',
+  received: 'the payees have not received what was paid',
+  parts: 'the hook {hook} gives money back to another part of the balance',
+};
+
 export const HOOKS_HARMS: readonly Harm[] = [
+  ...Object.entries(HARMS_OF_OTHER_BOOKS).map(([books, text]) => ({
+    ...harmFor(ANY, 'hooks/wrong-balance', text),
+    when: { books: [books] },
+  })),
   ...ROWS.map(([code, text]) => harmFor(ANY, code, `the hook {hook} ${text}`)),
   ...Object.entries(RULES).map(([rule, hook]) => harm(rule, `the hook ${hook} does not keep its duties`)),
 ];

@@ -27,7 +27,7 @@ const causeIn = (circumstances: Readonly<Record<string, string>>) =>
 const AFTER = [
   'plain call', 'repeat', 'late reserve', 'release without reservation', 'concurrent copy', 'rival of its key', 'rival of another key', 'top-up',
   'crowd', 'lagging reads', 'kill', 'restart', 'lost request', 'late request', 'lost reply', 'error', 'unusual reply', 'wait', 'slow call',
-  'pending operation', 'open transaction', 'many orders', 'unknown',
+  'pending operation', 'open transaction', 'many orders', 'concurrent lookups', 'unknown',
 ] as const;
 const OPTIONAL = {
   interrupted: ['lookUp'],

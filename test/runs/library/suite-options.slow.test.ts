@@ -219,6 +219,13 @@ const IN_PLANS: readonly Weakening[] = [
     weak: only({ ledger }),
     reason: 'without ledger.deposit',
   },
+  {
+    option: 'ledger.received',
+    role: 'hooks',
+    strong: { ledger: { ...ledger, received: () => 0 } },
+    weak: only({ ledger }),
+    reason: 'without ledger.received',
+  },
   without('database', 'hooks', URL, 'without database'),
   {
     ...without('database', 'hooks', { books: STARTED, cache: STARTED }, 'cache'),

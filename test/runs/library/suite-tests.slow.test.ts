@@ -73,7 +73,7 @@ const records = () => readdirSync('.finality/runs').filter((name) => name.endsWi
 
 test('one failed case is one short failed test, which names no flag', async () => {
   const { failed } = await shown(cards(refusesARepeat), { cases: ['hooks-repeats'] });
-  expect(failed).toEqual([expect.stringContaining('A repeated post(key-3) returned "refused". Expected "done".')]);
+  expect(failed).toEqual([expect.stringContaining('A repeated post(key-1) returned "refused". Expected "done".')]);
   expect(failed[0]).not.toMatch(/--\w|Profile|Not tested/);
   expect(failed[0]?.split('\n').length).toBeLessThanOrEqual(15);
 });
@@ -328,7 +328,9 @@ test('a baseline accepts neither another service, nor another bug in the same ch
   rmSync('.finality', { recursive: true });
   let payments = 0;
   await shown(
-    cards(() => ({ post: () => ({ outcome: 'done', reference: `payment-${++payments}` }) })),
+    cards((books) => ({
+      post: (fields: HookFields) => ({ outcome: cardsOn(books).post(fields), reference: `payment-${++payments}` }),
+    })),
     options,
   );
   expect(withBaseline()).toMatchObject({ code: 1, out: expect.stringContaining('the bug "post hooks/twice"') });

@@ -13,19 +13,26 @@ export const SUITE_ADVICE = {
     repair:
       'Check that the hooks and `ledger.balance` read every page. If you charge a fee or give a reward, let `ledger.balance` allow for it, or accept the warning.',
   },
-  'refusal-after-many-orders': {
-    tried:
-      'The case `hooks-many-orders` made many payments on one account that had enough funds. A hook then refused an order.',
-    why: 'Unless the refusal comes from a limit that you intend, an account stops working once it has a long history.',
-    repair:
-      'Look for a query that reads only one page, or a count that includes finished orders. If the limit is meant, set `ledger.pastOrders` below it, or accept the warning.',
-  },
   'no-outcome-after-many-orders': {
     tried:
       'The case `hooks-many-orders` made many payments on one account. A hook then threw, timed out or asked for a later try at every retry.',
     why: 'The kit retries such a call without end, so the transaction stays open and its funds stay blocked.',
     repair:
       "Look for a leaked connection, or work that grows with the account's history. If a rate limit is the cause, raise it for the test or lower `ledger.pastOrders`.",
+  },
+  'forgets-keys': {
+    tried:
+      'Days or weeks after an order had ended, the suite looked its key up, sent a late `reserve`, or read the balance. The payment was absent, a new hold was made, or `paid` had fallen.',
+    why: 'A transaction that is resumed so late is paid twice, or keeps a hold that nothing ends.',
+    repair:
+      'Let every hook read the archive too, or keep the keys. Accept the warning only if you delete old keys on purpose, and no transaction stays open for that long.',
+  },
+  'received-differs': {
+    tried:
+      'The suite read `ledger.received` before and after the payments and refunds of a case, and the sum had changed by another amount.',
+    why: "Unless others have paid meanwhile, the payees get more or less than the payers' accounts have lost.",
+    repair:
+      'Let the test start the service and its stores. It is then the only payer and can move every clock, so a wrong sum fails with its steps.',
   },
   'obeys-any-caller': {
     tried:

@@ -12,7 +12,7 @@ import { blamedIn, inFolder, PROGRAMS, testFile, warningsIn } from '../run.ts';
 const cases = ['hooks-time'];
 const flat = ({ text }: Conformance) => text.replace(/\s+/g, ' ');
 
-test.each(['refuses more than a week', 'throws for more than a week', 'prunes old keys', 'looks past expired holds'])(
+test.each(['refuses more than a week', 'throws for more than a week', 'looks past expired holds'])(
   'a right wallet that %s passes, and no gap is left',
   async (trait) => {
     const run = await runConformance('hooks', wallet(trait), { ledger, cases });
@@ -20,6 +20,11 @@ test.each(['refuses more than a week', 'throws for more than a week', 'prunes ol
     expect(run.result.unseen.join()).not.toContain('a hold');
   },
 );
+
+test('a right wallet that prunes keys after a week gets only the warning', async () => {
+  const { exitCode, result, text } = await runConformance('hooks', wallet('prunes old keys'), { ledger, cases });
+  expect([exitCode, blamedIn(result), warningsIn(result)], text).toEqual([2, [], ['forgets-keys']]);
+});
 
 test('a payment that was reversed must not give its money back again when the time of its hold is over', async () => {
   const wrong = await runConformance('hooks', wallet('a refunded hold expires'), { ledger, cases });
@@ -36,7 +41,7 @@ test('a wallet that never checks its funds is not blamed for a hold that ends ea
 test('a token that expires on the way is not blamed, and the stages before it still count', async () => {
   const right = await runConformance('hooks', wallet('token for two weeks'), { ledger, cases });
   expect(right.exitCode, right.text).toBe(0);
-  expect(right.result.unseen).toContainEqual(expect.stringContaining('once 32 days had passed'));
+  expect(right.result.unseen).toContainEqual(expect.stringContaining('once 33 days had passed'));
   const wrong = await runConformance('hooks', wallet('token for two weeks', 'expires after a week'), { ledger, cases });
   expect(blamedIn(wrong.result), wrong.text).toEqual(['reserve hooks/hold-ends-early']);
 });

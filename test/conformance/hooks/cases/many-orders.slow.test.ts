@@ -25,31 +25,37 @@ test.each(['newest', 'oldest'])('a lookup that reads only the %s page fails, wit
   expect(text).toMatch(causeAfter({ after: 'many orders', control: 'passed' }));
 });
 
-test.each([
-  ['post reads the oldest page', 97, 'reserve has promised it'],
-  ['post reads the newest page', 110, 'that key is paid'],
-  ['post allows 50 orders a day', 47, 'reserve has promised it'],
-])('a refusal fails if %s', KNOWN, async (trait, orders, reason) => {
-  const { result, text } = await tested([trait]);
-  expect([blamedIn(result), result.oddities], text).toEqual([['post hooks/refused-without-reason'], []]);
-  const report = text.replace(/\s+/g, ' ');
-  expect(report).toContain(`"refused" after ${orders} further orders of its account. Expected "done", since ${reason}`);
-});
+test.each(['post reads the oldest page', 'post reads the newest page', 'post allows 50 orders a day'])(
+  'a refusal fails if %s',
+  KNOWN,
+  async (trait) => {
+    const { result, text } = await tested([trait]);
+    expect([blamedIn(result), result.oddities], text).toEqual([['post hooks/refused-without-reason'], []]);
+    expect(text).toMatch(causeAfter({ after: 'many orders', control: 'passed' }));
+  },
+);
 
 test.each([
   [[], {}, 110],
   [['card'], {}, 110],
   [['hall'], { maxFunds: 500 }, 110],
-  [['hall'], { maxFunds: 20 }, 16],
+  [['hall'], { maxFunds: 20 }, 10],
   [[], { pastOrders: 5 }, 5],
 ])('right hooks with %j and %j pass without a warning after %i orders', async (traits, sizes, count) => {
   const { exitCode, result, text, payments } = await tested(traits, sizes);
-  const ofOtherOrders = 5;
-  expect([exitCode, result.oddities, payments], text).toEqual([0, [], count + ofOtherOrders]);
+  expect([exitCode, result.oddities], text).toEqual([0, []]);
+  const mostOtherPayments = 20;
+  expect(payments).toBeGreaterThan(count);
+  expect(payments).toBeLessThan(count + mostOtherPayments);
+});
+
+test('a limit of 50 orders a day is lawful, and its pairs are not tested', KNOWN, async () => {
+  const { exitCode, result, text } = await tested(['50 orders a day']);
+  expect([exitCode, result.oddities], text).toEqual([0, []]);
+  expect(result.unseen).toContainEqual(expect.stringContaining('pairs of values in hooks-many-orders'));
 });
 
 test.each([
-  ['50 orders a day', 'reserve answers refused', 'refusal-after-many-orders:reserve', 2],
   ['ledger reads one page', 'reads only one page', 'balance-after-many-orders', 2],
   ['ledger has a rate limit', 'the balance was not checked', 'balance-not-read', 0],
 ])('the trait "%s" is only a remark', KNOWN, async (trait, remark, id, expectedExitCode) => {

@@ -111,7 +111,13 @@ test('hooks with both have one long case, and too few others to start lanes for 
 });
 
 test('one line under Not tested stands for the cases that are left out', () => {
-  const learnt = learntSchema.parse({ ...STORE, records: 'answers', hasLedger: true, relayed: ['statement'] });
+  const learnt = learntSchema.parse({
+    ...STORE,
+    records: 'answers',
+    hasLedger: true,
+    hasReceived: true,
+    relayed: ['statement'],
+  });
   const judged = idsFor(STORE);
   const cases = CASE_IDS.filter((id) => !judged.includes(id));
   expect(notTested(learnt, judged)).toEqual([expect.stringContaining('minutes that pass during a call')]);

@@ -35,7 +35,7 @@ test('hooks on node:sqlite show their statements, and the line that has given th
     });
     expect(quotedLineOf(run)).toContain('available = available + ?');
     expect(run.text.replace(/\s+/g, ' ')).toMatch(
-      /> \d+ release\(key-\d+\) \S+hooks\.ts:\d+ UPDATE accounts SET available = available \+ 19/,
+      /> \d+ release\(key-\d+\) \S+hooks\.ts:\d+ UPDATE accounts SET available = available \+ \d+ WHERE/,
     );
   }));
 

@@ -11,5 +11,5 @@ test('a ledger is tried again although its first try has taken all the time', as
     return 7;
   }
   const ledger = { open, balance: async () => ({ free: 50 }), act: () => ({}) };
-  expect(await new Accounts(ledger, undefined as never).idOf(newAccount(50))).toBe(7);
+  expect(await new Accounts(ledger, undefined as never, () => 0).idOf(newAccount(50))).toBe(7);
 });

@@ -6,8 +6,9 @@ import {
   howMoneyMoved,
   mayBeUnderWay,
   openMovesOf,
-  parseLedgerBalance,
+  withoutExpiredHolds,
 } from '../../../../conformance/hooks/money/expected-balance.ts';
+import { parseLedgerBalance } from '../../../../conformance/hooks/money/ledger-results.ts';
 
 test('what is due adds up to the funds, and is read back in every form that a driver returns', async () => {
   const position = fc.record({ amount: fc.nat(1_000), state: fc.constantFrom('none', 'held', 'paid', 'released') });
@@ -64,4 +65,24 @@ test('a reserve that the ledger has shown is no open move any more', () => {
   expect(openMovesOf(released)).toEqual(['reserve', 'release']);
   expect(openMovesOf({ ...released, booked: 'held' })).toEqual(['release']);
   expect(openMovesOf({ ...released, mayHaveHeld: false })).toEqual([]);
+});
+
+test('a balance may still show any of its expired holds, and nothing else', async () => {
+  const holds = fc.array(
+    fc.record({ amount: fc.integer({ min: 2, max: 50 }).map((half) => 2 * half), isShown: fc.boolean() }),
+    { maxLength: 6 },
+  );
+  await fc.assert(
+    fc.property(holds, fc.boolean(), (expired, hasHeld) => {
+      const expected = expectedBalance(1_000, [{ amount: 100, state: 'held' }]);
+      const shown = expired.reduce((sum, { amount, isShown }) => sum + (isShown ? amount : 0), 0);
+      const differenceWith = (error: number) => {
+        const found = { free: 900 - shown + error, ...(hasHeld && { held: 100 + shown }) };
+        const amounts = expired.map(({ amount }) => amount);
+        return describeWrongBalance(withoutExpiredHolds(found, expected, amounts), expected);
+      };
+      expect(differenceWith(0)).toBeUndefined();
+      for (const error of [-1, 1, shown + 2]) expect(differenceWith(error)).toBeDefined();
+    }),
+  );
 });

@@ -24,21 +24,18 @@ test.concurrent.each(Object.entries(WALLET_BUGS))('%s', (name, bug) =>
 );
 
 test.each([
-  [['posts an expired hold'], ['post hooks/uses-expired-hold'], [1_000_000]],
-  [['releases an expired hold again'], ['release hooks/uses-expired-hold'], [1_000_000]],
-  [['posts an expired hold', 'limit'], ['post hooks/uses-expired-hold'], [1_000_000, 3_000]],
-])(
-  'with an invariant, the wallet %j gets smaller funds only if it refuses a large order',
-  async (traits, blamed, funds) => {
-    const opened = new Set<number>();
-    const open: Ledger['open'] = (fields) => {
-      opened.add(fields.funds);
-      return ledger.open(fields);
-    };
-    const run = await tested(wallet(...traits), 'time', { ledger: { ...ledger, open }, always: () => true });
-    expect([run.blamed, [...opened]], run.text).toEqual([blamed, funds]);
-  },
-);
+  [['posts an expired hold'], ['post hooks/uses-expired-hold']],
+  [['releases an expired hold again'], ['release hooks/uses-expired-hold']],
+  [['posts an expired hold', 'limit'], ['post hooks/uses-expired-hold']],
+])('with an invariant, the wallet %j is caught although every account has the usual funds', async (traits, blamed) => {
+  const opened = new Set<number>();
+  const open: Ledger['open'] = (fields) => {
+    opened.add(fields.funds);
+    return ledger.open(fields);
+  };
+  const run = await tested(wallet(...traits), 'time', { ledger: { ...ledger, open }, always: () => true });
+  expect([run.blamed, [...opened]], run.text).toEqual([blamed, [1_000_000]]);
+});
 
 test('a right wallet with a fee, a limit, an expiry and acts of its own passes', async () => {
   const own: Ledger = {
@@ -82,7 +79,7 @@ test.concurrent.each<[object, number, string]>([
 });
 
 test.concurrent.each([
-  ['sweeper', 'time', 1, 'After a wait, post(key-3) returned "refused"'],
+  ['sweeper', 'time', 1, 'After a wait, post(key-1) returned "refused"'],
   ['purges released', 'time', 1, harmOf('hooks/forgets-key')],
   ['gives back twice', 'balance', 1, harmOf('hooks/wrong-balance', { hook: 'release' })],
   ['gives nothing back', 'balance', 2, 'A `ledger` can tell'],
