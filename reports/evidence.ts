@@ -132,7 +132,7 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
 }
 
 /** A test that was started from code has `inCode`, and is repeated by a line of code. `test effects` cannot select one case, so all of it runs. */
-function caseCommand({ id, savedSchedule }: CaseResult, tested: Tested): string {
+function caseCommand({ id: caseId, failedAttempt: id = caseId, savedSchedule }: CaseResult, tested: Tested): string {
   if (savedSchedule !== undefined)
     return scheduleCommand(savedSchedule.id, { scenario: savedSchedule.scenario, steps: [] }, tested);
   const selection = tested.role === 'effects' ? '' : ` --case ${id}`;

@@ -16,6 +16,7 @@ const HEADS = {
   fields: ['Field', 'Meaning'],
   faults: ['Fault', 'What happens'],
   interruptions: ['Name', 'What happens'],
+  omissions: ['Left out', 'Why'],
   methods: ['Method', 'Required params', 'Meaning'],
   functions: ['Function', 'What it does'],
   claims: ['Claim', 'What it says'],
@@ -29,7 +30,8 @@ interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
 }
 
-const MARKED_TABLE = /^<!-- (fields|faults|interruptions|methods|functions|claims|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
+const MARKED_TABLE =
+  /^<!-- (fields|faults|interruptions|omissions|methods|functions|claims|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
 /** A member of an interface, with the comment before it if it has one. */
 const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
 
@@ -127,6 +129,7 @@ async function rowsOf(kind: Kind, source: string): Promise<readonly TableRow[]> 
     fields: rowsOfFields,
     faults: rowsOfRegistry,
     interruptions: rowsOfTexts,
+    omissions: rowsOfTexts,
     methods: rowsOfMethods,
     functions: rowsOfFunctions,
     claims: rowsOfTexts,

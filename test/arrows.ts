@@ -197,6 +197,7 @@ export const FLOORS_OF_HOOKS: readonly string[] = [
   'fixture',
   'trial',
   'interruptions',
+  'plan',
   'causes',
   'cases',
   'schedules',

@@ -2,6 +2,8 @@
 export interface CaseRow {
   /** Users and stored results refer to the case by this id, so never change it. */
   readonly id: string;
+  /** The id of the whole case, if this is only a part of it. */
+  readonly partOf?: string;
   /** One sentence that says what the case does. */
   readonly title: string;
   /** The ids of all clauses of the draft and rules of the contract that the case checks. */

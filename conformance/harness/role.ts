@@ -67,6 +67,8 @@ interface RoleTargets<Named extends TargetBase, Tested extends TargetBase> {
 interface RoleSelection<Case, Learnt> {
   /** The cases, in the order in which they run. The others depend on what the first one finds out. */
   readonly cases: readonly Case[];
+  /** Returns the part of the case that the user selects by `CASE.NAME`, or undefined if no part can have that name. */
+  partOfCase?(testCase: Case, name: string): Case | undefined;
   /** True if a case takes as long as the target needs for it. A test runner then ends only a trial whose `progress` stands still. */
   readonly hasUnlimitedCases?: true;
   /** The faults of its schedules by name, for `finality explain`. */

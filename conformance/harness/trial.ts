@@ -133,6 +133,8 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   attempts = 0;
   /** A schedule without faults that repeats the failure of the case. It is saved under this id. */
   savedSchedule: CaseResult['savedSchedule'];
+  /** The name of a part of the case that repeats its failure (`Role.partOfCase`). */
+  failedPart: string | undefined;
   /** True if the result has the timeline also after a pass. */
   showsTimeline = false;
   /** A role sets this to why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */

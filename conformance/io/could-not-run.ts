@@ -19,6 +19,8 @@ export interface FailedDoctorStep {
 export class CouldNotRun extends Error {
   readonly fault: CouldNotRunCause;
   readonly culprit: FailedDoctorStep | undefined;
+  /** All that a failed command has printed, for the log of the case. */
+  output?: string | undefined;
 
   constructor(fault: CouldNotRunCause, message: string, culprit?: FailedDoctorStep) {
     super(message);

@@ -41,6 +41,10 @@ export const caseResultSchema = z.object({
       'Of a failed case: the latest messages; > to the implementation, < from it. Digests and signatures have numbers instead.',
     ),
   attempts: z.int().optional().describe('Of a case of hooks: how many calls and jobs it has interrupted.'),
+  failedAttempt: z
+    .string()
+    .optional()
+    .describe('Of a failed case of hooks: the name by which `--case` repeats only the attempt that has failed.'),
   savedSchedule: z
     .object({ id: z.string().describe('Also the name of its saved file.'), scenario: z.unknown() })
     .optional()

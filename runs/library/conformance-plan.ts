@@ -10,6 +10,7 @@ import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
 import type { Role } from '../../conformance/harness/role.ts';
 import type { TestPlan } from '../../conformance/harness/runner/plan.ts';
 import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.ts';
+import { candidateCasesOf } from '../../conformance/harness/runner/selection.ts';
 import { type NamedSchedule, readGivenSchedule, type Schedule } from '../../conformance/harness/search/saved.ts';
 import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
@@ -90,7 +91,7 @@ export function problemOfCases(role: Role, cases: ConformanceOptions['cases']): 
 }
 
 export const unknownCaseIn = (role: Role, cases: ConformanceOptions['cases']): string | undefined =>
-  cases?.find((id) => id !== SHORT_RUN && !role.cases.some((each) => each.id === id));
+  cases?.find((id) => id !== SHORT_RUN && candidateCasesOf(role, { only: [id] }).length === 0);
 
 /**
  * Throws a usage error for options that the role cannot obey. The header is a function, since the *effort* (how hard the run tries) is known

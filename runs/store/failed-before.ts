@@ -1,6 +1,7 @@
 /** Finds the cases that `--only-failed` repeats: the required ones that did not pass in the last finished run against the same target. */
 
 import type { Role } from '../../conformance/harness/role.ts';
+import { candidateCasesOf } from '../../conformance/harness/runner/selection.ts';
 import { isObject } from '../../conformance/io/values.ts';
 import { usageError } from '../input-error.ts';
 import { readRun } from './run-file.ts';
@@ -18,7 +19,7 @@ export function failedBefore(role: Role, target: string): readonly string[] {
         suite === 'cases' && required && verdict !== 'held' ? [name] : [],
       ),
     );
-    const cases = role.cases.flatMap(({ id }) => (open.has(id) ? [id] : []));
+    const cases = candidateCasesOf(role, { only: [...open] }).map(({ id }) => id);
     if (cases.length > 0) return cases;
     throw usageError('--only-failed: every case of the last run passed; run all of them again without it');
   }

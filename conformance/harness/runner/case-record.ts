@@ -40,6 +40,7 @@ const resultSchema: z.ZodType<CaseResult> = z.strictObject({
     .max(100_000),
   hint: text,
   attempts: z.int().optional(),
+  failedAttempt: text.optional(),
   savedSchedule: z.strictObject({ id: text, scenario: z.unknown() }).optional(),
   reasons: reasonsSchema,
   warning: text.optional(),

@@ -13,7 +13,7 @@ const MAX_QUOTED_CHARACTERS = 50_000;
 
 /** `hint` is the advice of the case, which the `fix` of a failed check replaces. `schedule` has the trace of a failure as lines of text. */
 export function buildCaseResult(
-  { id, title, hint }: CaseRow,
+  { id, partOf = id, title, hint }: CaseRow,
   trial: Trial,
   verdict: CheckVerdict,
   transcript: Transcript,
@@ -46,6 +46,7 @@ export function buildCaseResult(
     // A report draws the timeline of a failure, of a case that asks for that, and of a pass with a warning.
     ...(hasFailed ? { timeline: trial.timeline(), messages: latestMessages() } : {}),
     ...(hasFailed && trial.savedSchedule && { savedSchedule: trial.savedSchedule }),
+    ...(hasFailed && trial.failedPart !== undefined && { failedAttempt: `${partOf}.${trial.failedPart}` }),
     ...(hasPassed && trial.showsTimeline ? { timeline: trial.timeline() } : {}),
     ...(warning === undefined ? {} : { warning: warning.text, remarks: [warning], timeline: trial.timeline() }),
   };

@@ -6,6 +6,7 @@
  * which the case waits for never came.
  */
 
+import { hash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
@@ -130,7 +131,11 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
 const hasFiles = (folder: string): boolean => existsSync(folder) && readdirSync(folder).length > 0;
 
 /** A server that outlives a trial must not see the same ids twice, so each trial of a case has its own name. */
-const nameOfTrial = ({ id }: CaseRow, number: number): string => (number === 1 ? id : `${id}-trial-${number}`);
+function nameOfTrial({ id, partOf }: CaseRow, number: number): string {
+  /** The name becomes a part of each key, which must not be much longer for a part of a case. */
+  const name = partOf === undefined ? id : `${partOf}-${hash('sha256', id).slice(0, 4)}`;
+  return number === 1 ? name : `${name}-trial-${number}`;
+}
 
 function trialOptionsOf(
   name: string,

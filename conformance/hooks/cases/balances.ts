@@ -5,12 +5,13 @@
  * So the case makes many small *experiments*: a few calls for one account, and then a check of its balance. The responses are not checked, since an account
  * may have limits of any kind. The first wrong balance ends the case, so simple experiments come first, and no race is blamed for what one hook does alone.
  */
-import type { Interrupter } from '../interruptions/loop.ts';
 import { type Transition, transitionIn, usualTransitionOf } from '../order/machine.ts';
+import { balanceRowOf } from '../plan/plan.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { Account, type WritingHook } from './account.ts';
 import { BalanceCheck, type BalanceContext } from './balance-check.ts';
-import { findPausePoints, interruptEach } from './balance-races.ts';
+import { stepsOfExperiments } from './balance-races.ts';
+import { PlanRun } from './plan-run.ts';
 
 /** The calls that come in another order than the kit's. */
 const OUT_OF_ORDER = [
@@ -38,14 +39,20 @@ async function tryCall(
 }
 
 async function testHooks(context: BalanceContext, writes: readonly WritingHook[]): Promise<void> {
-  const hooks = new Map<WritingHook, Interrupter>();
+  const plan = new PlanRun(context.trial, ({ transition }) =>
+    stepsOfExperiments(context, transition.hook as WritingHook),
+  );
   for (const write of writes) {
     const { next, call } = usualTransitionOf(write);
-    hooks.set(write, await findPausePoints(context, write));
+    /** The two calls that show the pause points are the simplest experiments. */
+    await plan.loopOf(balanceRowOf(write));
     await tryCall(context, transitionIn(next, call));
     if (context.trial.canKill) await tryCall(context, transitionIn(next, call), true);
   }
-  await interruptEach(context, hooks);
+  for (const row of plan.rows.filter(({ transition }) => writes.some((write) => write === transition.hook))) {
+    context.account.nextAmount();
+    await plan.runRow(row);
+  }
 }
 
 /** One plain refund comes first. A refund need not go back to the free funds, and if it does not, `reverse` is not tested further. */

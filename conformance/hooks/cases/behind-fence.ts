@@ -14,8 +14,8 @@ import { listOfChanges, verdictBehindFence } from '../../harness/fence/verdicts.
 import { RerunRequest } from '../../harness/trial.ts';
 import { CannotStart, CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import { hasStoreByUrl } from '../fixture/future-work.ts';
-import { rerunOnOneProcess } from '../trial/one-process.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { rerunOnOneProcess } from '../trial/trial-end.ts';
 import { NO_DEFINITE_RESPONSE } from './skipped-silence.ts';
 import { gapWithoutFence, LONG_SKIPS_ADVICE, noteClockGap } from './time-skips.ts';
 
@@ -42,8 +42,7 @@ const wasSkipCapped = ({ driver: { fixture } }: HooksTrial): boolean =>
 /** Ends the case without a verdict. A case that had a clock only to shorten its waits is rerun in real time. */
 function giveUp(trial: HooksTrial, why: string): never {
   trial.driver.accounts?.forgetFailedOpening();
-  if (trial.runSetup.isClockForJobs)
-    trial.rerun(why, { clock: 'real', isClockForJobs: false, resumesTime: false }, { isClockUnusable: true });
+  if (trial.runSetup.isClockForJobs) trial.endFor({ reason: 'cannot have a clock', saw: why });
   trial.withdrawFailures();
   throw trial.runSetup.clock === 'all'
     ? new NotApplicable(why)
@@ -72,7 +71,7 @@ function judgeErrorBehindFence(trial: HooksTrial, fence: Fence, error: unknown):
   if (verdict.is !== 'doubtful' || (failure?.mayBeLate && trial.timeoutFactor === 1)) return;
   rerunOnOneProcess(trial, error);
   /** The trouble has come again on one process, so the replicas are not its cause. */
-  trial.findings.troubleOnReplicas = undefined;
+  trial.earlierEnds = trial.earlierEnds.filter(({ reason }) => reason !== 'went wrong on replicas');
   trial.remarks.push(verdict.warning);
   trial.withdrawFailures();
   throw new NotApplicable('the hooks broke a rule after the test had kept them from data outside it');

@@ -3,7 +3,6 @@
  * with the needs `['holds', 'kills']` is skipped for post-only hooks, and for hooks that run already at a URL.
  */
 import type { CaseRow } from '../../harness/case-row.ts';
-import { applicableRows, requestFaultRow } from '../interruptions/table.ts';
 import { RULE_OF_HOOK } from '../record/violation.ts';
 import type { CaseDemands, HooksTrial } from '../trial/trial.ts';
 import { WHY_NO_STORE } from './store-faults.ts';
@@ -46,8 +45,7 @@ const NEEDS = {
       ? 'only for hooks that have a `ledger`, that call the test provider or a mock, or whose effects file has "list"'
       : null,
   /** The user has not left out the fault by which the provider declines a request. */
-  refusals: (trial) =>
-    applicableRows([requestFaultRow('refused')], trial, 'post').length > 0 ? null : 'the file leaves out "refused"',
+  refusals: ({ setup }) => (setup.limits.allowsFault('refused') ? null : 'the file leaves out "refused"'),
   /** A ledger or an invariant shows the balances, or `funds.ts` can measure one. */
   balance({ driver, seesBalances, canReserve, setup }) {
     const canMeasureFunds = canReserve && !driver.sendsRequests && setup.books.sampleAct === undefined;

@@ -4,6 +4,7 @@
  * - `hooks-repeats` has fresh keys. It varies the state, the amount, the funds, the lookups and what came before.
  * - `hooks-many-orders` has the account with more than a page of orders.
  * - `hooks-time` has all ages and lengths. If a job writes to a store as time passes, `job-faults.ts` also lets each of its writes meet a fault.
+ *   `expired-holds.ts` does the same for the calls that find their hold expired.
  */
 import { PAST_ORDERS, USUAL_FUNDS } from '../../../properties/results/ledger-effort.ts';
 import { DAY, HOUR, SECOND } from '../../harness/effects-file/lengths.ts';
@@ -20,6 +21,7 @@ import type { HooksClock } from '../time/hooks-clock.ts';
 import { longestHoldMs } from '../trial/hold-lengths.ts';
 import { compareAtEnd, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { interruptCallsOfExpiredHolds } from './expired-holds.ts';
 import { HistoryRun } from './history-run.ts';
 import { tryFaultsInTimedJobs } from './job-faults.ts';
 import { gapIfWeeksMustNotPass } from './long-skips.ts';
@@ -128,7 +130,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   }
   /** Another suite of this process has moved the clock of a store. With `resumesTime`, the rerun of the case begins at that time. */
   if (clock.beganBehindStores && trial.jobs.movesAllClocks && !trial.runSetup.resumesTime)
-    trial.rerun('a store may hold due times of the future, so the case must begin later', { resumesTime: true });
+    trial.endFor({ reason: 'began behind its stores', saw: 'a store may hold due times of the future' });
   trial.driver.beginTrace();
   const longestMs = trial.canReserve ? await longestHoldMs(trial, HOLD_SECONDS.weeks * SECOND) : 0;
   const gapOfWeeks = gapIfWeeksMustNotPass(trial);
@@ -140,13 +142,14 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   });
   const run = new HistoryRun(trial, history.history);
   await run.takeSteps(history.stepsBeforeWeeks);
-  /** The jobs are interrupted before weeks pass, after which the hooks may rightly have stopped working. */
+  /** Calls and jobs are interrupted before weeks pass, after which the hooks may rightly have stopped working. */
+  if (gapOfWeeks === undefined && pastOrdersOf(trial) > 0) await interruptCallsOfExpiredHolds(trial, clock);
   const { hasJobWritten, givesHoldsBack } = run.waits;
   if (hasJobWritten && trial.canReserve && trial.driver.accounts !== undefined)
     await tryFaultsInTimedJobs(trial, clock, givesHoldsBack && !trial.received.isLate);
   else if (hasJobWritten || (givesHoldsBack && trial.driver.fixture.stores.length === 0))
     trial.findings.gaps.add(WITHOUT_TIMED_JOBS);
-  if (history.stepsBeforeWeeks < history.history.steps.length) {
+  if (trial.makesAllAttempts && history.stepsBeforeWeeks < history.history.steps.length) {
     await compareAtEnd(trial);
     await leaveOneReplica(trial);
     await run.takeSteps();

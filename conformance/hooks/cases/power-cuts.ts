@@ -7,6 +7,7 @@
  */
 
 import { NotApplicable } from '../../io/could-not-run.ts';
+import { abilitiesOf } from '../interruptions/abilities.ts';
 import { applyEvents, possibleTransitions } from '../interruptions/transitions.ts';
 import { transitionIn } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
@@ -49,7 +50,7 @@ export async function cutPowerAfterEachWrite(trial: HooksTrial): Promise<void> {
   if (sharesFolderWithService(trial) && !trial.mayKillService)
     throw new NotApplicable('the service may keep its files in the data folder too, and must not be killed');
   const orders = new Map(
-    possibleTransitions(trial, AFTER_END).map((transition) => [driver.furtherOrder(), transition]),
+    possibleTransitions(abilitiesOf(trial), AFTER_END).map((transition) => [driver.furtherOrder(), transition]),
   );
   await openAccounts(trial, [...orders.keys()][0] as Order);
   await money.withoutComparing(async () => {

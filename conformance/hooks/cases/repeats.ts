@@ -4,6 +4,7 @@
  */
 
 import { sleep } from '../../io/clock.ts';
+import { abilitiesOf } from '../interruptions/abilities.ts';
 import { applyEvents, hookThatEnds, orderForPath, orderIn, possibleTransitions } from '../interruptions/transitions.ts';
 import { type OrderMachineState, type Transition, transitionsIn, usualTransitionOf } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
@@ -57,7 +58,7 @@ export async function callThenEndOrder(
 }
 
 const transitionsOf = (trial: HooksTrial, ...states: readonly OrderMachineState[]): readonly Transition[] =>
-  possibleTransitions(trial, states.flatMap(transitionsIn));
+  possibleTransitions(abilitiesOf(trial), states.flatMap(transitionsIn));
 
 export const serviceNotKilled = (why: string): string =>
   `a crash of your service was not tested, since the service does not survive a restart: ${why}. If it is a test double, give it \`kills: false\`. Otherwise let it keep its books across a start, and \`kills: true\` shows what it loses`;

@@ -47,7 +47,7 @@ export async function learnWhetherServiceSurvives(trial: HooksTrial): Promise<vo
     driver.fixture.withoutSecrets(error.message),
   );
   if (whyServiceIsNotKilled !== undefined)
-    trial.rerun(whyServiceIsNotKilled, { killsService: 'no' }, { whyServiceIsNotKilled });
+    trial.endFor({ reason: 'did not survive a restart', saw: whyServiceIsNotKilled });
   /** The rerun begins with a history that has no kill, so that no report names this kill as a cause. */
-  trial.rerun('the service survives a restart', { killsService: 'yes' }, { serviceSurvivesRestart: true });
+  trial.endFor({ reason: 'survived a restart', saw: 'the service survives a restart' });
 }

@@ -8,23 +8,15 @@
 
 import { RerunRequest } from '../../harness/trial.ts';
 import { sleep } from '../../io/clock.ts';
-import type { ViolationCode } from '../record/violation.ts';
+import { RULE_OF_HOOK, type ViolationCode } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { areBooksRelayed } from '../trial/may-skip.ts';
 import { postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { HooksCase } from './case.ts';
 
-const NEEDS_REAL_TIME = 'the case has not passed with the clock of the hooks ahead, so it must wait in real time';
-
 /** Right hooks respond so if their service turns away a request from the future. */
 export const NO_DEFINITE_RESPONSE: readonly ViolationCode[] = ['hooks/never-clear', 'hooks/throws'];
-
-const onlyOnMovedClock = (id: string, saw: string): string =>
-  `hooks whose clock is some seconds ahead of their servers, since ${id} has passed only in real time: if clocks may differ so in production, look into this failure: ${saw}`;
-
-const failedOnMovedClock = (id: string, saw: string): string =>
-  `${id} failed with the clock of the hooks some seconds ahead, and then passed in real time. That is a bug which does not show in every run, unless the hooks may rely on clocks that agree: ${saw}`;
 
 /** True if the books no longer keep an invariant. A rerun would then ignore the invariant, so the first run must count. */
 async function areBooksBroken({ invariants }: HooksTrial): Promise<boolean> {
@@ -64,20 +56,10 @@ async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: Hoo
     const saw = failure?.violation.saw ?? driver.fixture.withoutSecrets(String(error));
     const isHarmful =
       failure !== undefined && !failure.mayBeLate && !NO_DEFINITE_RESPONSE.includes(failure.violation.code);
-    trial.findings.withdrawnFailure = { saw, isHarmful };
-    trial.rerun(NEEDS_REAL_TIME, { clock: 'real' });
+    const brokenRule = isHarmful ? RULE_OF_HOOK[failure.violation.hook] : undefined;
+    trial.endFor({ reason: 'went wrong on the moved clock', saw, brokenRule });
   }
   if (hasLastingState(trial) && clock.skippedMs > 0) await returnToRealTime(trial, clock);
-}
-
-/** `withdrawnFailure` is the failure of the earlier run on the moved clock, if there was one. A pass now turns it into a warning or a gap. */
-async function runInRealTime({ id, run }: HooksCase, trial: HooksTrial): Promise<void> {
-  await run(trial);
-  const withdrawn = trial.findings.withdrawnFailure;
-  if (withdrawn === undefined) return;
-  if (withdrawn.isHarmful)
-    trial.remark('failed-on-moved-clock', failedOnMovedClock(id, withdrawn.saw), { subject: id });
-  else trial.findings.gaps.add(onlyOnMovedClock(id, withdrawn.saw));
 }
 
 export const skippingSilences = (hooksCase: HooksCase): HooksCase => ({
@@ -87,7 +69,7 @@ export const skippingSilences = (hooksCase: HooksCase): HooksCase => ({
     /** A case that is rerun may have a clock for the retries of jobs, which is not for its silences. */
     const { clock, runSetup } = trial.driver.fixture;
     return clock === undefined || runSetup.clock !== 'hooks'
-      ? runInRealTime(hooksCase, trial)
+      ? hooksCase.run(trial)
       : runOnMovedClock(hooksCase, trial, clock);
   },
 });

@@ -53,7 +53,8 @@ export async function learnHostHeader(trial: HooksTrial): Promise<boolean> {
 }
 
 /** Call this once the relay has changed its `Host`. The verdict of the trial is then withdrawn. */
-export const rerunWithOwnHost = (trial: HooksTrial): never => trial.rerun(NEEDS_OWN_HOST, { ownHost: true });
+export const rerunWithOwnHost = (trial: HooksTrial): never =>
+  trial.endFor({ reason: 'needs its own host', saw: NEEDS_OWN_HOST });
 
 /** Call this once the trial has ended. If the service has served no order of the run, `Host` may be the reason. */
 export async function ruleOutHostHeader(trial: HooksTrial): Promise<void> {

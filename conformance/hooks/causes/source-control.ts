@@ -125,6 +125,7 @@ function hasRepeatedAll(trial: HooksTrial, failure: HookFailure): boolean {
 /** A failure that does not come again may have met its interruption by chance, as when an account was wrong since its opening. */
 const withoutCause = (failure: HookFailure): HookFailure => ({
   ...failure,
+  hasPassedAlone: true,
   circumstances: { ...failure.circumstances, control: 'none' },
 });
 

@@ -3,15 +3,15 @@
  * lookups are right meanwhile, and only later ones meet the entry that `post` has failed to remove.
  */
 import { preciseTime, sleep } from '../../io/clock.ts';
-import type { AttemptId } from '../fixture/case-run-setup.ts';
-import type { Order } from '../record/facts.ts';
+import type { PointKind } from '../pause-points/pause-points.ts';
+import type { CompletedCall, Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { Attempt } from './interrupt.ts';
 
 interface LateLookup {
   readonly order: Order;
-  readonly attemptId: AttemptId;
+  readonly attemptName: string;
   readonly dueAt: number;
 }
 
@@ -25,18 +25,19 @@ export class LateLookups {
   }
 
   /** Call this once an attempt is concluded. */
-  planAfter({ called: { order }, row }: Attempt, attemptId: AttemptId): void {
-    if (row?.fault === undefined || order.phase !== 'posted' || !this.mayHaveMetCache(attemptId)) return;
-    this.planned.push({ order, attemptId, dueAt: preciseTime() + MAX_LAG_MS });
+  planAfter({ called, row }: Attempt, attemptName: string, kind: PointKind): void {
+    const { order } = called;
+    if (row?.fault === undefined || order.phase !== 'posted' || !this.mayHaveMetCache(called, kind)) return;
+    this.planned.push({ order, attemptName, dueAt: preciseTime() + MAX_LAG_MS });
   }
 
   /** A lookup that fails counts as a failure of its attempt, which a rerun then repeats. */
   async makeAll(): Promise<void> {
     const { trial } = this;
     const { openAttempt } = trial;
-    for (const { order, attemptId, dueAt } of this.planned.splice(0)) {
+    for (const { order, attemptName, dueAt } of this.planned.splice(0)) {
       await sleep(Math.max(0, dueAt - preciseTime()));
-      trial.openAttempt = attemptId;
+      trial.openAttempt = attemptName;
       await trial.calls.untilDefinite('lookUp', order);
     }
     trial.openAttempt = openAttempt;
@@ -46,7 +47,7 @@ export class LateLookups {
    * A store without SQL beside another store may be a cache. In the stage `alone`, an attempt that has failed on two replicas is repeated on one. Any store
    * may then be a cache, whose stale entry the other replica has shown at once.
    */
-  private mayHaveMetCache({ hook, kind }: AttemptId): boolean {
+  private mayHaveMetCache({ hook }: CompletedCall, kind: PointKind): boolean {
     const { runSetup, driver } = this.trial;
     if (runSetup.replicaStage === 'alone') return true;
     return hook === 'post' && kind === 'store write' && driver.fixture.stores.length > 1;

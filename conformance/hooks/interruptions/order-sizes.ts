@@ -1,12 +1,10 @@
 /**
  * Gives the orders of interrupted calls their amounts and funds from the table of the histories (`../histories/dimensions.ts`). So a fault also meets an order of
- * 1, or one that takes all funds. An attempt has the same size in every run with the same seed.
+ * 1, or one that takes all funds. An attempt has the same size in every run, whatever the seed, so that its name is enough to repeat it.
  *
  * Most attempts keep ample funds, since scarce funds can hide a second debit by refusing it. A concurrent call always has ample funds, which its rivals need.
  */
 import { hash } from 'node:crypto';
-import { SEARCH_DEFAULTS } from '../../harness/runner/search-record.ts';
-import type { AttemptId } from '../fixture/case-run-setup.ts';
 import type { OrderSize } from '../histories/draw.ts';
 import { type Charge, newAccount } from '../money/accounts.ts';
 import { hasInvariant } from '../setup/setup.ts';
@@ -41,11 +39,11 @@ export class OrderSizes {
 
   /** Call this after a first payment. Orders keep their usual size without a ledger, at a sandbox, and at a simulated provider, which tells them apart by amount. */
   static async acceptedBy(trial: HooksTrial): Promise<OrderSizes> {
-    const { driver, findings, options, setup } = trial;
+    const { driver, findings, setup } = trial;
     const { accounts, hasProviderRecords } = driver;
     if (accounts === undefined || hasProviderRecords || findings.callsOtherMachine) return new OrderSizes([]);
     const { drawOrderSizes } = await import('../histories/draw.ts');
-    const sizes = await drawOrderSizes(`${options.seed ?? SEARCH_DEFAULTS.seed} ${trial.caseId}`, {
+    const sizes = await drawOrderSizes(trial.caseId, {
       usualFunds: accounts.scale.funds,
       hasFunds: accounts.showsFreeFunds === true,
       hasSmallAccounts: !hasInvariant(setup.books),
@@ -56,8 +54,8 @@ export class OrderSizes {
   }
 
   /** Returns a new account and an amount for the order of this attempt, or undefined for the usual ones. A top-up needs the room that those leave. */
-  chargeFor(attempt: AttemptId, row: Interruption): Charge | undefined {
-    const digest = hash('sha256', JSON.stringify(attempt), 'buffer');
+  chargeFor(attemptName: string, row: Interruption): Charge | undefined {
+    const digest = hash('sha256', attemptName, 'buffer');
     const isScarce = row.kind !== 'concurrent call' && digest.readUInt8(0) % ATTEMPTS_FOR_EACH_SCARCE === 0;
     const sizes = isScarce && this.scarce.length > 0 ? this.scarce : this.ample;
     const size = row.topsUp === true ? undefined : sizes[digest.readUInt8(1) % sizes.length];

@@ -7,18 +7,17 @@ import type { HookName } from '../../kit/sink/hooks.ts';
 import { type Charge, newAccount } from '../money/accounts.ts';
 import { isCall, type OrderEvent, type Transition } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
-import { hasInvariant } from '../setup/setup.ts';
 import { reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { applicableRows, REPLY_LOST } from './table.ts';
+import { type Abilities, abilitiesOf } from './abilities.ts';
+import { applicableRows, hasHook, REPLY_LOST } from './table.ts';
 
 const USUAL_AMOUNT = 1_900;
 
-/** True if the suite can bring this event about for these hooks. `canReserve` is false for post-only hooks. */
-function canHappen({ driver, canReserve, setup }: HooksTrial, event: OrderEvent): boolean {
+/** True if the suite can bring this event about for these hooks. */
+function canHappen({ canReserve, showsFreeFunds, hasInvariant }: Abilities, event: OrderEvent): boolean {
   /** An invariant may rely on the usual funds of an account. */
-  if (event === 'lack of funds')
-    return canReserve && driver.accounts?.showsFreeFunds === true && !hasInvariant(setup.books);
+  if (event === 'lack of funds') return canReserve && showsFreeFunds && !hasInvariant;
   /** Only `hooks-time` lets holds expire. */
   if (event === 'expiry') return false;
   return canReserve || (event !== 'release' && event !== 'lost reply to reserve');
@@ -28,18 +27,17 @@ function canHappen({ driver, canReserve, setup }: HooksTrial, event: OrderEvent)
  * Leaves out what cannot happen to these hooks. Without a ledger or a simulated provider, orders come out of the vendor's stock, and are too scarce for the
  * states after a lookup.
  */
-export function possibleTransitions(trial: HooksTrial, transitions: readonly Transition[]): readonly Transition[] {
-  const usesStock = trial.driver.accounts === undefined && !trial.driver.hasProviderRecords;
-  const hasHook = (call: HookName): boolean => trial.canReserve || call === 'post' || call === 'lookUp';
+export function possibleTransitions(abilities: Abilities, transitions: readonly Transition[]): readonly Transition[] {
+  const usesStock = !abilities.hasLedger && !abilities.hasProviderRecords;
   return transitions
-    .filter(({ call, path }) => hasHook(call) && path.every((event) => canHappen(trial, event)))
+    .filter(({ call, path }) => hasHook(call)(abilities) && path.every((event) => canHappen(abilities, event)))
     .filter(({ path }) => !usesStock || !path.includes('lookUp'))
-    .map((each) => ({ ...each, rivals: each.rivals.filter(({ call }) => hasHook(call)) }));
+    .map((each) => ({ ...each, rivals: each.rivals.filter(({ call }) => hasHook(call)(abilities)) }));
 }
 
 /** Calls the hook, and loses the replies to its writes. The call has then had its effect, but the hooks cannot know that. */
 async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): Promise<void> {
-  const [row] = trial.driver.sendsRequests ? applicableRows([REPLY_LOST], trial, hook) : [];
+  const [row] = trial.driver.sendsRequests ? applicableRows([REPLY_LOST], abilitiesOf(trial), hook) : [];
   await trial.calls.once(hook, order, (_, isWrite) => (isWrite ? row?.fault : undefined));
 }
 

@@ -20,6 +20,9 @@ import type { Interruption } from './table.ts';
  */
 export type Round = 'only' | 'first' | 'second';
 
+/** Which rounds a row gets where there can be two. With `one`, all attempts are across replicas. */
+export type Rounds = 'one' | 'first' | 'both';
+
 type Route = 'across replicas' | 'at one replica' | 'left out';
 
 /**

@@ -1,7 +1,7 @@
 /**
  * The states of one order, and the calls and jobs that can meet each state. The suite derives its attempts from this machine:
  *
- * 1. The suite interrupts each transition that a call or a job makes.
+ * 1. The suite interrupts each transition that a call or a job makes, unless `../plan/left-out.ts` has a reason against that.
  * 2. The shortest path to the state of that transition prepares a new order for each attempt.
  * 3. A call that is possible both before and after that transition can also come during it, and is a *rival*.
  *
@@ -101,14 +101,16 @@ export function transitionIn(state: OrderMachineState, call: HookName): Transiti
 export const transitionsIn = (state: OrderMachineState): readonly Transition[] =>
   callsIn(state).map((call) => transitionIn(state, call));
 
+export const ALL_TRANSITIONS: readonly Transition[] = (Object.keys(STATES) as OrderMachineState[]).flatMap(
+  transitionsIn,
+);
+
 export const usualTransitionOf = (hook: keyof Hooks): Transition =>
   transitionIn(USUAL[hook], hook === 'reverse' ? 'post' : hook);
 
 /** Returns the transitions by this hook, with the usual one first. Those of a reversal count only for `reverse`. */
 export function transitionsBy(hook: keyof Hooks): readonly Transition[] {
-  const others = (Object.keys(STATES) as OrderMachineState[])
-    .filter((state) => state !== USUAL[hook])
-    .flatMap(transitionsIn);
+  const others = ALL_TRANSITIONS.filter(({ state }) => state !== USUAL[hook]);
   const isByHook = (each: Transition) => each.hook === hook && each.path.includes('reversal') === (hook === 'reverse');
   return [usualTransitionOf(hook), ...others.filter(isByHook)];
 }

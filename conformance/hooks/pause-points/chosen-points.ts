@@ -26,3 +26,23 @@ export function sampleOfStepNumbers(
   const others = spread(points.filter(continues), most - preferred.length);
   return [...preferred, ...others].sort((one, other) => one - other);
 }
+
+/** So many steps of housekeeping are chosen beside the work of a job. */
+const MOST_OF_HOUSEKEEPING = 2;
+
+/**
+ * Chooses every step that names the order, at most `most` of the other work, and a small share of the housekeeping, in that order. If no step is known to be
+ * work, any may be. `lacksWork` says that the sample leaves out some work.
+ */
+export function chosenSteps<Step extends CallStep>(
+  steps: readonly Step[],
+  most: number,
+): { readonly chosen: readonly Step[]; readonly lacksWork: boolean } {
+  const sampleOf = (some: readonly Step[], size: number): readonly Step[] =>
+    sampleOfStepNumbers(some, size).flatMap((number) => some[number - 1] ?? []);
+  const hasWork = steps.some(({ purpose }) => purpose !== 'housekeeping');
+  const groups = Object.groupBy(steps, ({ purpose = 'other work' }) => (hasWork ? purpose : 'other work'));
+  const { 'names the order': ofOrder = [], 'other work': otherWork = [], housekeeping = [] } = groups;
+  const chosen = [...ofOrder, ...sampleOf(otherWork, most), ...sampleOf(housekeeping, MOST_OF_HOUSEKEEPING)];
+  return { chosen, lacksWork: otherWork.length > most };
+}

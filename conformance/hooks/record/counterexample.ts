@@ -40,6 +40,8 @@ export interface HookFailure extends HookCounterexample {
   readonly circumstances: Circumstances;
   /** The hooks may only have been slow, so the runner reruns the case with more time. */
   readonly mayBeLate: boolean;
+  /** The failed attempt has passed when it was repeated on hooks that had just started. */
+  readonly hasPassedAlone?: true;
 }
 
 /** A call that has not done its work, although nothing has interrupted it. */

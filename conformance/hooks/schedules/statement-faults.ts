@@ -7,8 +7,10 @@
  * Only a schedule that the user's own property test has drawn (with fast-check) has such steps. The cases `hooks-…-statements` try each of
  * them already, so the harness's own search is not offered any.
  */
+
 import type { Injector } from '../../harness/search/injector.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';
+import { abilitiesOf } from '../interruptions/abilities.ts';
 import { endOtherOrders, interrupt, type PausePlace } from '../interruptions/interrupt.ts';
 import { applicableRows, canHappenAt, type Interruption, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
 import type { CallToMake } from '../record/facts.ts';
@@ -35,7 +37,9 @@ export function statementFaultOf(
 ): StatementFault | undefined {
   const [store] = trial.driver.fixture.stores;
   if (store === undefined) return undefined;
-  const possibleRows = applicableRows(SCHEDULED_IN_STORES, trial, hook).filter((row) => canHappenAt(row, store));
+  const possibleRows = applicableRows(SCHEDULED_IN_STORES, abilitiesOf(trial), hook).filter((row) =>
+    canHappenAt(row, store),
+  );
   const placesOfCall = new RegExp(`^(${order.name} statement (\\d+) of ${hook})#1$`);
   for (const step of injector.stepsAt(placesOfCall)) {
     const row = possibleRows.find(({ name }) => name === step.fault);

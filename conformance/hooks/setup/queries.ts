@@ -18,6 +18,7 @@ import { isEmptyResult, oneLine } from '../../harness/events/records.ts';
 import type { Ledger, LedgerAmount, LedgerBalance } from '../../harness/hooks-options.ts';
 import { timeoutSignal, within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import { errorLineOf } from '../../io/launch/error-line.ts';
 import { filledCommand } from '../../io/launch/filled-command.ts';
 import { type Launch, MAX_OUTPUT, Process } from '../../io/launch/process.ts';
 import { stateOfListedItem } from '../../io/listing.ts';
@@ -66,6 +67,7 @@ export type Listing = (call: HookCall) => Promise<HoldsAndEffects>;
 export type BooksCheck = () => Promise<string | undefined>;
 
 const LIMIT_MS = 30_000;
+const LONGEST_ERROR_LINE = 300;
 const LEDGER_PLACEHOLDERS = ['account', 'amount', 'currency', 'funds'];
 
 /**
@@ -86,8 +88,9 @@ export async function outputOfCommand(
   const { stdout, stderr } = process.output;
   if (stdout.length >= MAX_OUTPUT) throw new CouldNotRun('target', `"${command}" printed 64 MiB or more`);
   if (exit?.code === 0) return stdout;
-  const lastWords = (stderr.trim() || stdout.trim()).slice(-200);
-  throw new CouldNotRun('target', `"${command}" must exit with 0, and ${exit?.text ?? 'hangs'}: ${lastWords}`);
+  const said = errorLineOf(stderr.trim() || stdout).slice(0, LONGEST_ERROR_LINE);
+  const error = new CouldNotRun('target', `"${command}" must exit with 0, and ${exit?.text ?? 'hangs'}: ${said}`);
+  throw Object.assign(error, { output: stdout + stderr });
 }
 
 /** Runs a query with these values in its placeholders. Returns what the command has printed, or the rows of the statement as JSON. */

@@ -14,6 +14,9 @@ import { whyNoClockIn } from './may-skip.ts';
 export interface StartDemands {
   /** It is absent for `finality doctor`, whose checkup is never rerun. */
   readonly id?: string;
+  /** The id of the whole case, and the name of the one attempt that the user has selected of it. */
+  readonly partOf?: string;
+  readonly namedAttempt?: string;
   /** The case moves the clocks ahead. */
   readonly skipsTime?: boolean;
   /** The case moves the clock of the hooks while they wait for replies that never come. */
@@ -101,5 +104,7 @@ export function firstRunSetupOf(
     startsAlone: wantsClockForJobs && isClockForJobs,
     /** The first case reports the connections that bypass the relays. */
     watchesSockets: learnt.records === null,
+    namedAttempt: demands.namedAttempt,
+    onlyAttempt: demands.namedAttempt,
   };
 }

@@ -61,7 +61,7 @@ export class JobRetries {
       driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
     if (jobs.areKnown || !hasMetFault || !jobs.couldMoveAllClocks) return;
     if (!(await this.balances.isMoneyUnderWay(account))) return;
-    jobs.rerunOnClockToExplain(difference);
+    jobs.rerunIfNoClock(difference);
     const hasMoved = async (): Promise<boolean> => !(await this.balances.isMoneyUnderWay(account));
     if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
   }

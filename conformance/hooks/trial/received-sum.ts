@@ -61,7 +61,7 @@ export class ReceivedSum {
   async beginSettled(): Promise<void> {
     const { jobs, driver } = this;
     if (jobs?.movesAllClocks !== true || driver.fixture.books.ledger?.received === undefined) return;
-    if (!this.isLate && !jobs.areKnown && jobs.unexplainedDifference === undefined) return;
+    if (!this.isLate && !jobs.areKnown && !jobs.isLookedFor) return;
     await jobs.skipTime(LONGEST_RETRY_MS);
     const hasCaughtUp = this.isPostponed && (await this.difference()) === undefined;
     if (hasCaughtUp) this.noteLateJob(jobs);
@@ -97,7 +97,7 @@ export class ReceivedSum {
     if (jobs === undefined) return 'violation';
     const mayBeOfEarlierCase = jobs.areKnown && this.start?.isSettled === false;
     const mayBeUnderWay = this.lastRead === 'between' || mayBeOfEarlierCase;
-    if (mayBeUnderWay && jobs.couldMoveAllClocks) jobs.rerunOnClockToExplain(difference);
+    if (mayBeUnderWay && jobs.couldMoveAllClocks) jobs.rerunIfNoClock(difference);
     this.isPostponed = mayBeUnderWay && !isLast;
     if (this.isPostponed) return 'later';
     const isRight = async (): Promise<boolean> => (await this.difference()) === undefined;

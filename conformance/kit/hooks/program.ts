@@ -9,6 +9,7 @@ import { isListening } from '../../io/address.ts';
 import { waitUntil, within } from '../../io/clock.ts';
 import { CannotStart, unlessSignalAborts } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
+import { errorLineOf } from '../../io/launch/error-line.ts';
 import { type Launch, Process } from '../../io/launch/process.ts';
 import { withExecIfPossible } from '../../io/launch/shell.ts';
 import { LineReader } from '../../io/lines.ts';
@@ -147,12 +148,9 @@ export class Program {
 
   /** Returns the end of the message of a failed start: the program's own error message, and what to do. */
   private adviceOnStart(stderr: string, { isStdio, hasEnded }: { isStdio: boolean; hasEnded: boolean }): string {
-    const lastLine = stderr.trim().split('\n').at(-1) ?? '';
-    if (this.howToListen !== undefined) {
-      const reason = /^\S*Error\b.*/m.exec(stderr)?.[0] ?? lastLine;
-      return `${reason && `: ${excerpt(reason)}`} (${this.howToListen})`;
-    }
-    const quoted = lastLine && `: ${excerpt(lastLine)}`;
+    const errorLine = errorLineOf(stderr);
+    const quoted = errorLine && `: ${excerpt(errorLine)}`;
+    if (this.howToListen !== undefined) return `${quoted} (${this.howToListen})`;
     if (isStdio) return quoted;
     const hint =
       ' (it must serve HTTP at the port in PORT, or at {port} in the command of a file; else write stdio:COMMAND)';

@@ -75,6 +75,7 @@ export const SUITE_REMARKS = {
   ),
   'schedules-without-verdict': notTested('Some generated schedules came to no verdict.'),
   'call-timed-out': notTested('A call or a task took longer than `--call-timeout`.'),
+  'attempt-not-found': note('An attempt that was selected by its name did not come about, so its whole case was run.'),
   'late-hold': note(
     'A reserve that arrives after its release makes a hold, unless the kit runs in front of the hooks.',
   ),

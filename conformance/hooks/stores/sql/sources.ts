@@ -169,6 +169,8 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
   };
   return {
     isShared: true,
+    /** The lock in the server is for other machines. */
+    lockName: lock,
     address,
     remoteHost: server.accounts.map(({ address }) => remoteHostOf(address))[0],
     async open({ user, locks }) {

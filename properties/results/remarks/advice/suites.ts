@@ -237,6 +237,12 @@ export const SUITE_ADVICE = {
     repair:
       'Empty the store before another program uses it, or let the test start the store, by `database: { kind, setup }`.',
   },
+  'attempt-not-found': {
+    tried:
+      'The test names one attempt of a case, which interrupts a call before one of its statements, writes or requests.',
+    why: 'The call no longer takes that step, as after a change of its SQL. The whole case has all attempts of the present code, but takes longer.',
+    repair: 'Name the case in place of the attempt, or leave the test as it is.',
+  },
   'late-hold': {
     tried:
       "The suite sent your API's route `abort` for a new key, and then its route `prepare`. The abort succeeded, and the late prepare still made a hold.",

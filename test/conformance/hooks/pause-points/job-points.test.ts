@@ -68,6 +68,7 @@ async function pointsFound({
     },
     readBalance: async () => {},
     beforeFault() {},
+    namesOfOrders: () => [],
   };
   const makeCall: CallMaker = async (watch) => {
     const call = post();
