@@ -137,9 +137,11 @@ export const timelineSchema = z
     charts: z.array(timelineChartSchema).max(100),
     calls: z.array(text).max(1_000_000).optional().describe('For hooks: their calls, such as `post(key-1)`.'),
     codeFrame: sourceLineSchema
-      .extend({ firstLine: z.int().min(1), lines: z.array(text).max(100) })
+      .extend({ firstLine: z.int().min(1), lines: z.array(text).max(100), caller: sourceLineSchema.optional() })
       .optional()
-      .describe("The line of the user's code at which the run has gone wrong, with the lines from `firstLine` on."),
+      .describe(
+        "The line of the user's code at which the run has gone wrong, with the lines from `firstLine` on. A line of a shared function has its `caller`.",
+      ),
     /**
      * The events alone show no violation, as in a run that repeats a cycle for ever and so never ends. `seen` is a
      * field of the failure that contains this timeline (`failure.ts`), and then describes what follows.

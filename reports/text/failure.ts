@@ -134,7 +134,8 @@ export function codeFrameLines(frame: NonNullable<Explanation['codeFrame']>): re
     const number = frame.firstLine + index;
     return `${number === frame.line ? '>' : ' '} ${String(number).padStart(digits)} | ${line.slice(indentation)}`;
   });
-  return [placeOf(frame), ...numbered].map((line) => sanitizedLine(line).trimEnd());
+  const place = frame.caller === undefined ? placeOf(frame) : `${placeOf(frame)}, called from ${placeOf(frame.caller)}`;
+  return [place, ...numbered].map((line) => sanitizedLine(line).trimEnd());
 }
 
 /** Prints the body of a failure: its steps, its code, the cause, the fix and the notes. The headline and the replay are left to the caller. */

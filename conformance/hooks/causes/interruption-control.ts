@@ -10,6 +10,9 @@ import { hookFor } from '../../kit/sink/hooks.ts';
 import { circumstancesOfInterruption } from '../record/circumstances.ts';
 import { type HookFailure, withSimplerRun } from '../record/counterexample.ts';
 import type { Order } from '../record/facts.ts';
+import { NamesOfOrders } from '../record/names.ts';
+import { statementStepsOf } from '../record/statement-steps.ts';
+import { traceOf } from '../record/trace.ts';
 import { hasDefiniteOutcome, retryUntil } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
@@ -49,7 +52,10 @@ export async function explainByInterruption(trial: HooksTrial, failure: HookFail
   const simpler = counterexamples.find(({ order }) => twins.all.some((twin) => twin === order));
   const ofFailedControl = simpler === undefined ? failure : withSimplerRun(failure, simpler);
   const blamesInterruption = hasPassed && !isUnclearAgain(trial, failure, twins);
+  trial.driver.fixture.collectStatements();
+  const ofControl = traceOf(trial.driver.history);
+  const control = statementStepsOf(ofControl, new NamesOfOrders(ofControl.orders));
   /** The releases come last, since the cause depends on the phases of the twins. */
   await twins.releaseHolds();
-  return blamesInterruption ? withInterruptionBlamed(failure) : ofFailedControl;
+  return blamesInterruption ? { ...withInterruptionBlamed(failure), control } : ofFailedControl;
 }

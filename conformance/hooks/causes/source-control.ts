@@ -12,8 +12,9 @@ import { within } from '../../io/clock.ts';
 import { isWithoutInterruption } from '../record/circumstances.ts';
 import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
 import type { CallRecord } from '../record/facts.ts';
-import { markedLineOf, type TracedRepeat, tracedSourcesOf } from '../record/sources.ts';
-import { isStatement, type ReportStep, type StepList, stepListOf } from '../record/step-list.ts';
+import { isStatement, type ReportStep } from '../record/report-step.ts';
+import { markedLineOf, type TracedLine, type TracedRepeat, tracedSourcesOf } from '../record/sources.ts';
+import { type StepList, stepListOf } from '../record/step-list.ts';
 import { type TraceEvent, traceSince } from '../record/trace.ts';
 import { mayPauseInService } from '../trial/first-run-setup.ts';
 import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
@@ -129,12 +130,23 @@ const withoutCause = (failure: HookFailure): HookFailure => ({
   circumstances: { ...failure.circumstances, control: 'none' },
 });
 
+const withRelativePath = (line: SourceLine): SourceLine => ({ ...line, file: relative('', line.file) });
+
+/** Names the job or the top-up if that has made the marked write, so that the headline blames no hook for it. */
+function withWriter(failure: HookFailure, { steps, marked = -1 }: StepList): HookFailure {
+  const step = steps[marked];
+  if (step === undefined || !isStatement(step) || !step.isLasting) return failure;
+  const isOfJob = step.owned.called === undefined && !step.owned.isDuringCall && step.owned.namedBy !== undefined;
+  const writer = step.isOfTopUp ? 'top-up' : isOfJob && 'job';
+  return writer === false ? failure : { ...failure, circumstances: { ...failure.circumstances, writer } };
+}
+
 /** Returns the line of code of each step. A statement without a traced line may name its line in a comment, or may stand once in the code. */
 function sourcesOf(
   stepList: StepList,
   failure: HookFailure,
   repeat: TracedRepeat,
-): ReadonlyMap<ReportStep, SourceLine> {
+): ReadonlyMap<ReportStep, TracedLine> {
   const traced = tracedSourcesOf(stepList, failure.trace, repeat);
   const files = new SourceFiles(process.cwd());
   const written = new Map<string, SourceLine | undefined>();
@@ -144,8 +156,10 @@ function sourcesOf(
   }
   return new Map(
     stepList.steps.flatMap((step, index) => {
-      const line = traced.get(step) ?? (stepList.shown.includes(index) ? writtenLineOf(step) : undefined);
-      return line === undefined ? [] : [[step, { ...line, file: relative('', line.file) }] as const];
+      const line: TracedLine | undefined =
+        traced.get(step) ?? (stepList.shown.includes(index) ? writtenLineOf(step) : undefined);
+      const caller = line?.caller && { caller: withRelativePath(line.caller) };
+      return line === undefined ? [] : [[step, { ...withRelativePath(line), ...caller }] as const];
     }),
   );
 }
@@ -175,5 +189,5 @@ export async function withSourceLines(trial: HooksTrial, found: HookFailure): Pr
   const sources = sourcesOf(stepList, failure, { ...traceSince(history, factsBefore), hasFailedToo });
   const line = lineOfException(failure) ?? markedLineOf(stepList, sources);
   const around = line && linesAround(line);
-  return { failure, stepList, sources, codeFrame: around && { ...line, ...around } };
+  return { failure: withWriter(failure, stepList), stepList, sources, codeFrame: around && { ...line, ...around } };
 }

@@ -3,7 +3,8 @@
  * which the user's `ledger.deposit` adds funds to the account. Each of them ends the pause. `within(promise, ms)` waits for at most `ms`.
  */
 
-import { letArrivedIoBeRead, within } from '../../io/clock.ts';
+import { preciseTime, letArrivedIoBeRead, within } from '../../io/clock.ts';
+import type { TestAccount } from '../money/accounts.ts';
 import type { TopUps } from '../money/top-ups.ts';
 import type { Pause } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/facts.ts';
@@ -47,9 +48,16 @@ export async function killAtStep(pause: Pause, fault: HookFault, kill: Kill): Pr
 
 const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was paused';
 
-/** Records how a top-up has ended. */
-export function noteTopUp({ driver, findings }: HooksTrial, { amount }: TopUps, isDone: boolean): void {
-  driver.note('fault', isDone ? `ledger.deposit adds ${amount} to the account` : 'ledger.deposit fails');
+/** Makes a top-up, and records how it has ended. */
+export async function recordedTopUp(
+  { driver, findings }: HooksTrial,
+  topUps: TopUps,
+  account: TestAccount,
+): Promise<void> {
+  const topUpBeganAt = preciseTime();
+  const isDone = await topUps.add(account);
+  const text = isDone ? `ledger.deposit adds ${topUps.amount} to the account` : 'ledger.deposit fails';
+  driver.history.add({ type: 'note', kind: 'fault', text, about: undefined, topUpBeganAt });
   if (!isDone) findings.gaps.add(UNCLEAR_TOP_UPS);
 }
 
@@ -59,9 +67,8 @@ export async function topUpDuringPause(trial: HooksTrial, order: Order, pause: P
   const account = accounts?.chargeOfOrder(order)?.account;
   if (topUps === undefined || account === undefined) return pause.resume();
   let hasEnded = false;
-  const adding = topUps.add(account).then((isDone) => {
+  const adding = recordedTopUp(trial, topUps, account).then(() => {
     hasEnded = true;
-    noteTopUp(trial, topUps, isDone);
   });
   /** No relay sees a deposit at a direct URL, so only its time shows that it is blocked. The relays do see one through the service. */
   const othersWait = within(

@@ -16,7 +16,7 @@ import type { CompletedCall, Order } from '../record/facts.ts';
 import { fundsTakingHook } from '../trial/competitor.ts';
 import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { LONGEST_WAIT_MS, noteTopUp } from './kills-and-top-ups.ts';
+import { LONGEST_WAIT_MS, recordedTopUp } from './kills-and-top-ups.ts';
 
 const MOST_POINTS = 6;
 const MISSED_WRITE = 'a call of a hook before some writes of a top-up, which not every top-up makes';
@@ -47,19 +47,20 @@ async function pointsOfTopUp(trial: HooksTrial, topUps: TopUps, source: PausePoi
   });
 }
 
+/** Returns whether the top-up has come to the point. */
 async function callDuringTopUp(
   trial: HooksTrial,
   topUps: TopUps,
   source: PausePointSource,
   point: Point,
-): Promise<void> {
+): Promise<boolean> {
   const { driver } = trial;
   const hook = fundsTakingHook(driver);
   const [order, account] = await orderWithRoom(trial, topUps);
   async function sendBoth(): Promise<readonly CompletedCall[]> {
     /** A report shows only the statements since the first event of its trace. */
     driver.note('fault', 'ledger.deposit begins');
-    const adding = topUps.add(account).then((isDone) => noteTopUp(trial, topUps, isDone));
+    const adding = recordedTopUp(trial, topUps, account);
     const pause = await source.pause(point, adding);
     if (pause === undefined) {
       trial.findings.gaps.add(MISSED_WRITE);
@@ -78,9 +79,10 @@ async function callDuringTopUp(
     driver.accounts?.markSuspectCall(hook, order);
     return [called];
   }
-  trial.attempts++;
-  await trial.calls.together([[hook, order]], sendBoth);
+  trial.repeatsOfAttempts.set(order, () => callDuringTopUp(trial, topUps, source, point));
+  const [called] = await trial.calls.together([[hook, order]], sendBoth);
   await endOrder(trial, order, trial.canReserve ? 'release' : 'post');
+  return called?.met === 'top-up';
 }
 
 export async function pauseTopUps(trial: HooksTrial): Promise<void> {
@@ -88,5 +90,8 @@ export async function pauseTopUps(trial: HooksTrial): Promise<void> {
   if (topUps === undefined || accounts?.showsFreeFunds !== true) return;
   const sources = await trial.pausePoints.sourcesOfKinds(['statement']);
   for (const source of sources.filter(({ isInService }) => isInService === true))
-    for (const point of await pointsOfTopUp(trial, topUps, source)) await callDuringTopUp(trial, topUps, source, point);
+    for (const point of await pointsOfTopUp(trial, topUps, source)) {
+      trial.attempts++;
+      await callDuringTopUp(trial, topUps, source, point);
+    }
 }

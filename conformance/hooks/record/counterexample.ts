@@ -23,6 +23,7 @@ import {
   isKillOfService,
 } from './circumstances.ts';
 import type { Order } from './facts.ts';
+import type { StatementStep } from './statement-steps.ts';
 import type { StatementRecord } from './statements.ts';
 import type { Trace } from './trace.ts';
 import { transactionLeftOpen } from './transactions.ts';
@@ -34,6 +35,8 @@ export interface HookCounterexample {
   readonly trace: Trace;
   /** The indexes of the few events of the trace that the report shows. */
   readonly events: readonly number[];
+  /** The statements of a control run that has passed with the same calls. */
+  readonly control?: readonly StatementStep[];
 }
 
 export interface HookFailure extends HookCounterexample {

@@ -106,6 +106,8 @@ export interface CallRecord extends Partial<HookResponse> {
   /** The write that met `storeFault` was late, and has arrived by now. */
   readonly hasWriteArrivedLate?: true;
   readonly wasKilled?: true;
+  /** The call was paused at a pause point. */
+  readonly wasStopped?: true;
   /** What has happened while the call, or its job, was paused. A top-up adds funds to the account, and a crowd is many concurrent calls. */
   readonly met?: 'top-up' | 'killed service' | 'killed replica' | 'crowd' | 'lagging reads';
   /** Minutes have passed while the call was paused. */
@@ -172,6 +174,7 @@ export type CallFact = Readonly<
     /** Each response moves the order's money, but only this fact moves its phase. The kit does not take the response to a duplicate or a probe. */
     | { type: 'response taken' }
     | { type: 'call killed' }
+    | { type: 'call stopped' }
     | { type: 'call delayed' }
     | { type: 'call met'; met: NonNullable<CallRecord['met']> }
     | { type: 'store fault'; fault: HookFault | undefined }
@@ -211,6 +214,8 @@ export type CaseFact = Readonly<
       kind: TimelineEvent['kind'];
       text: string;
       about: Order | undefined;
+      /** If the note says that a top-up has ended, this is when it began. */
+      topUpBeganAt?: number | undefined;
       skippedMs?: number | undefined;
     }
   | ({

@@ -125,6 +125,8 @@ export function changesOfCall(called: CallRecord, fact: CallFact): Partial<CallR
       return {};
     case 'call killed':
       return { wasKilled: true };
+    case 'call stopped':
+      return { wasStopped: true };
     case 'call delayed':
       return { wasDelayed: true };
     case 'call met':

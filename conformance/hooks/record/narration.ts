@@ -14,11 +14,13 @@ import { thrownText } from '../../io/thrown.ts';
 import { providerKeyOf } from '../../kit/sink/provider-key.ts';
 import { hookNameOfCall, isPostOfReleasedKey } from './calls.ts';
 import type { CallRecord, CompletedCall } from './facts.ts';
-import type { OwnedStatement } from './owners.ts';
+import { callOfStep, isStatement, type ReportStep } from './report-step.ts';
 import { ShownValues } from './shown-values.ts';
+import type { TracedLine } from './sources.ts';
 import type { StatementStep } from './statement-steps.ts';
 import { resultTextOf, type StatementStyle, statementTextOf } from './statement-text.ts';
-import { callOfStep, isStatement, type ReportStep, type StepList } from './step-list.ts';
+import { hasChangedRows } from './statements.ts';
+import type { StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 import { callText } from './violation.ts';
 
@@ -40,7 +42,7 @@ export interface Narration {
   readonly canReverse: boolean;
   readonly isVerbose: boolean;
   /** The line of the user's code for each step that has one. */
-  readonly sources?: ReadonlyMap<ReportStep, SourceLine> | undefined;
+  readonly sources?: ReadonlyMap<ReportStep, TracedLine> | undefined;
   readonly codeFrame?: Timeline['codeFrame'];
 }
 
@@ -71,25 +73,31 @@ function labelOfCall(called: CallRecord): string {
 }
 
 /**
- * Returns the label of what has sent a statement: its call, `background`, or a numbered connection. A connection that has no number yet is added to
+ * Returns the label of what has sent a statement: its call, `top-up`, `background`, or a numbered connection. A connection that has no number yet is added to
  * `connections`.
  */
-function senderOf({ called, isDuringCall, statement }: OwnedStatement, connections: object[]): string {
+function senderOf({ owned, isOfTopUp }: StatementStep, connections: object[]): string {
+  const { called, isDuringCall, statement } = owned;
+  if (isOfTopUp) return 'top-up';
   if (called !== undefined) return labelOfCall(called);
   if (!isDuringCall) return 'background';
   const { connection } = statement.transaction;
   return `connection ${connections.indexOf(connection) + 1 || connections.push(connection)}`;
 }
 
-function lineOfStatement(
-  { owned, begin, commit, isLasting }: StatementStep,
-  style: StatementStyle,
-  connections: object[],
-): Line {
+/** A write without such a remark has lasted. */
+function fateOf({ owned: { statement }, isLasting, isBesideTransaction }: StatementStep): string {
+  if (isLasting) return isBesideTransaction ? ', COMMITTED outside the open transaction' : '';
+  if (!hasChangedRows(statement)) return '';
+  return statement.transaction.endedAt === undefined ? ', not committed' : ', undone later';
+}
+
+function lineOfStatement(step: StatementStep, style: StatementStyle, connections: object[]): Line {
+  const { owned, begin, commit, isLasting } = step;
   const result = resultTextOf(owned, style);
   const parts = [
     ...(begin === undefined ? [] : [statementTextOf(begin.contents.pieces, style)]),
-    `${statementTextOf(owned.contents.pieces, style)}${result && ` → ${result}`}`,
+    `${statementTextOf(owned.contents.pieces, style)}${result && ` → ${result}`}${fateOf(step)}`,
     ...(commit === undefined ? [] : ['COMMIT']),
   ];
   /** A statement `isLasting` if it has changed rows and its transaction has committed. */
@@ -97,7 +105,7 @@ function lineOfStatement(
   return {
     from: owned.called === undefined ? 'background' : hookNameOfCall(owned.called),
     to: 'store',
-    sender: senderOf(owned, connections),
+    sender: senderOf(step, connections),
     kind: owned.statement.fault === undefined ? kindWithoutFault : 'fault',
     text: parts.join('; '),
   };
@@ -107,6 +115,8 @@ function lineOfStatement(
 export function withOrderNames({ orders }: Pick<Trace, 'orders'>, text: string): string {
   return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => providerKeyOf(call) === key)?.name ?? key);
 }
+
+const withoutCaller = ({ caller: _, ...line }: TracedLine): SourceLine => line;
 
 /** Returns the step list as a `Timeline`, which is the data of a sequence diagram. `codeFrame` has the lines of code around the violation. */
 export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, codeFrame }: Narration): Timeline {
@@ -124,11 +134,12 @@ export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, c
     (party === 'reverse' && canReverse) || lines.some(({ from, to }) => from === party || to === party);
   const columns = [...PARTIES, ...IF_USED.filter(isUsed)];
   const calls = [...new Set(steps.flatMap((step) => callOfStep(step) ?? []))];
-  const events = lines.map(({ from, to, text, ...line }, seq): TimelineEvent => {
+  const events = lines.map(({ from, to, text, ...rest }, seq): TimelineEvent => {
     const step = steps[seq] as ReportStep;
-    const [called, source] = [callOfStep(step), sources?.get(step)];
+    const [called, line] = [callOfStep(step), sources?.get(step)];
+    const source = line && withoutCaller(line);
     return {
-      ...line,
+      ...rest,
       seq,
       at: seq,
       party: columns.indexOf(from),

@@ -10,8 +10,9 @@ import { placeOf } from '../../../properties/results/timeline-steps.ts';
 import { hookNameOfCall } from './calls.ts';
 import { NamesOfOrders } from './names.ts';
 import { withOrdersAndCalls } from './owners.ts';
+import { isStatement, type ReportStep } from './report-step.ts';
 import { hasFailed, type StatementRecord } from './statements.ts';
-import { isStatement, type ReportStep, type StepList } from './step-list.ts';
+import type { StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 /** A statement or a request, as far as it tells which code has sent it. */
@@ -27,6 +28,9 @@ interface Sent {
 export interface TracedRepeat extends Pick<Trace, 'events' | 'statements' | 'calls' | 'orders'> {
   readonly hasFailedToo: boolean;
 }
+
+/** `caller` is the line that has called the function, if other lines call it too. */
+export type TracedLine = SourceLine & { readonly caller?: SourceLine };
 
 /** A line that sends this many different statements for this many callers is a helper, such as `query(sql)`. Its callers say more. */
 const USES_OF_HELPER = 3;
@@ -89,23 +93,38 @@ function commonLine(stacks: readonly (readonly SourceLine[])[], choose: ReturnTy
   return undefined;
 }
 
+/** Returns the lines from which these stacks have come to this line. */
+function callersOf(line: SourceLine, stacks: readonly (readonly SourceLine[])[]): readonly SourceLine[] {
+  const callers = stacks.flatMap((frames) => {
+    const index = frames.findIndex((frame) => placeOf(frame) === placeOf(line));
+    return (index < 0 ? undefined : frames[index + 1]) ?? [];
+  });
+  return [...new Map(callers.map((caller) => [placeOf(caller), caller])).values()];
+}
+
 /** Returns the line of code for each step of the failed `trace` that has one. `repeat` is the traced run. */
 export function tracedSourcesOf(
   stepList: StepList,
   trace: Trace,
   repeat: TracedRepeat,
-): ReadonlyMap<ReportStep, SourceLine> {
+): ReadonlyMap<ReportStep, TracedLine> {
   const samples = [...sentIn(repeat).values()].filter(({ frames }) => frames !== undefined);
   const [byShape, choose] = [Map.groupBy(samples, ({ shape }) => shape), lineChooser(samples)];
-  function lineOf({ hook, shape, shapeBefore, frames }: Sent): SourceLine | undefined {
-    if (frames !== undefined) return choose(frames);
+  const stacksOf = (some: readonly Sent[]) => some.map((sample) => sample.frames ?? []);
+  /** Returns the stacks that the step may have had. */
+  function stacksLike({ hook, shape, shapeBefore, frames }: Sent): readonly (readonly SourceLine[])[] {
+    if (frames !== undefined) return [frames];
     const ofHook = (byShape.get(shape) ?? []).filter((sample) => hook === undefined || sample.hook === hook);
     const alike = ofHook.filter((sample) => shapeBefore === undefined || sample.shapeBefore === shapeBefore);
-    const best = alike.length === 0 && repeat.hasFailedToo ? ofHook : alike;
-    return commonLine(
-      best.map((sample) => sample.frames ?? []),
-      choose,
-    );
+    return stacksOf(alike.length === 0 && repeat.hasFailedToo ? ofHook : alike);
+  }
+  function lineOf(own: Sent): TracedLine | undefined {
+    const stacks = stacksLike(own);
+    const line = commonLine(stacks, choose);
+    if (line === undefined) return undefined;
+    const [caller, ...others] = callersOf(line, stacks);
+    const isShared = callersOf(line, stacksOf(byShape.get(own.shape) ?? [])).length > 1;
+    return isShared && caller !== undefined && others.length === 0 ? { ...line, caller } : line;
   }
   const sent = sentIn(trace);
   return new Map(
@@ -124,8 +143,8 @@ export function tracedSourcesOf(
  */
 export function markedLineOf(
   { steps, marked }: StepList,
-  sources: ReadonlyMap<ReportStep, SourceLine>,
-): SourceLine | undefined {
+  sources: ReadonlyMap<ReportStep, TracedLine>,
+): TracedLine | undefined {
   const step = steps[marked ?? -1];
   if (step?.type !== 'response') return step && sources.get(step);
   const before = steps.slice(0, marked);

@@ -12,7 +12,7 @@
  * statement without its values. An *opaque* statement goes to a store that does not speak SQL.
  */
 import type { NamesOfOrders } from './names.ts';
-import { type OwnedStatement, withOrdersAndCalls } from './owners.ts';
+import { type OwnedStatement, wasOpenAt, withOrdersAndCalls } from './owners.ts';
 import { hasChangedRows, hasCommitted, type StatementRecord, type Transaction, timeAmongSteps } from './statements.ts';
 import { orderOfEvent, type Trace } from './trace.ts';
 
@@ -24,6 +24,9 @@ export interface StatementStep {
   readonly commit?: OwnedStatement | undefined;
   /** The statement has changed rows, and its transaction has committed. */
   readonly isLasting: boolean;
+  /** The statement has committed by itself, while its call had a transaction open on another connection. */
+  readonly isBesideTransaction: boolean;
+  readonly isOfTopUp: boolean;
 }
 
 /** Of the settings that a client sends, only these bear on what a transaction does. */
@@ -70,7 +73,27 @@ function transactionsOf(trace: Trace, names: NamesOfOrders): readonly (readonly 
   return [...Map.groupBy(all, ({ statement }): Transaction => statement.transaction).values()].filter(belongsToTrace);
 }
 
-function stepsOfTransaction(transaction: readonly OwnedStatement[]): readonly StatementStep[] {
+/** True if `ledger.deposit` was at work when the transaction began, and that has only an account, and no call can have begun it. */
+function isOfTopUp({ namedBy, called, statement }: OwnedStatement, { events }: Trace): boolean {
+  const { beganAt } = statement.transaction;
+  const isDuringTopUp = events.some(
+    (event) => event.type === 'note' && (event.topUpBeganAt ?? Infinity) <= beganAt && beganAt <= event.at,
+  );
+  return isDuringTopUp && namedBy === 'account' && (called === undefined || beganAt < called.beganAt);
+}
+
+function isBesideTransaction({ statement, called }: OwnedStatement, all: readonly OwnedStatement[]): boolean {
+  const isOpenInCall = ({ called: sender, statement: { transaction } }: OwnedStatement): boolean =>
+    sender === called && !transaction.isSingle && wasOpenAt(transaction, statement.beganAt);
+  return called !== undefined && statement.transaction.isSingle && !statement.isOpaque && all.some(isOpenInCall);
+}
+
+/** `all` has the statements of all transactions of the trace. */
+function stepsOfTransaction(
+  transaction: readonly OwnedStatement[],
+  all: readonly OwnedStatement[],
+  trace: Trace,
+): readonly StatementStep[] {
   const [first] = transaction;
   const isCommitted =
     first?.statement.transaction.isSingle === true || transaction.some(({ statement }) => hasCommitted(statement));
@@ -78,7 +101,9 @@ function stepsOfTransaction(transaction: readonly OwnedStatement[]): readonly St
   return transaction.slice(isPlainBegin ? 1 : 0).map((owned, index) => ({
     type: 'statement',
     at: timeAmongSteps(owned.statement),
-    owned,
+    owned: isOfTopUp(owned, trace) ? { ...owned, called: undefined } : owned,
+    isOfTopUp: isOfTopUp(owned, trace),
+    isBesideTransaction: isBesideTransaction(owned, all),
     begin: isPlainBegin && index === 0 ? first : undefined,
     isLasting: isCommitted && hasChangedRows(owned.statement),
   }));
@@ -95,8 +120,11 @@ function withoutOlderRepeats(transactions: readonly (readonly OwnedStatement[])[
 }
 
 /** Returns the steps in no particular order. */
-export const statementStepsOf = (trace: Trace, names: NamesOfOrders): readonly StatementStep[] =>
-  withoutOlderRepeats(transactionsOf(trace, names)).flatMap(stepsOfTransaction);
+export function statementStepsOf(trace: Trace, names: NamesOfOrders): readonly StatementStep[] {
+  const transactions = withoutOlderRepeats(transactionsOf(trace, names));
+  const all = transactions.flat();
+  return transactions.flatMap((transaction) => stepsOfTransaction(transaction, all, trace));
+}
 
 /** Returns the earlier step with the COMMIT of the later one, or undefined if the two must stay apart. */
 export function joinedWithCommit(earlier: StatementStep, { owned }: StatementStep): StatementStep | undefined {

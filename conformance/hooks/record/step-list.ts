@@ -1,26 +1,15 @@
 /**
  * The *step list* of a failure has the events and the statements of its trace in one order. It also has the few of those steps that a report
- * shows at first, and the one that it marks.
- *
- * If the books are wrong, the marked step is the last that has changed them since they were seen to be right. Of several such statements,
- * the update of an account counts before the record of a key. If nothing has changed them, it is the fault, the wait or the kill. If a
- * response is wrong, that response is marked.
- *
- * A statement's field `owned` has its orders and its call, and `namedBy` says whether a key or an account has led to those orders. A statement `isLasting` if
- * it has changed rows and was committed. The trace's `wasRightAt` is when the balance was last seen to be right.
+ * shows at first, and the one that it marks (`marked-step.ts`).
  */
-import { tablesOf } from '../../harness/stores/statements.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
-import { isPostOfReleasedKey } from './calls.ts';
 import type { HookCounterexample } from './counterexample.ts';
-import type { CallRecord } from './facts.ts';
+import { markedStepOf } from './marked-step.ts';
 import { NamesOfOrders } from './names.ts';
+import { callOfStep, isStatement, type ReportStep } from './report-step.ts';
 import { joinedWithCommit, type StatementStep, statementStepsOf, wasInterrupted } from './statement-steps.ts';
 import { hasFailed, isWrite } from './statements.ts';
-import { orderOfEvent, type Trace, type TraceEvent } from './trace.ts';
-import type { ViolationCode } from './violation.ts';
-
-export type ReportStep = TraceEvent | StatementStep;
+import type { Trace } from './trace.ts';
 
 export interface StepList {
   readonly names: NamesOfOrders;
@@ -32,26 +21,6 @@ export interface StepList {
 
 /** A report shows at most this many statements without `verbose`. */
 const MAX_STATEMENTS_SHOWN = 18;
-
-/** The violations that a change of the books completes. */
-const OF_BOOKS: readonly ViolationCode[] = [
-  'hooks/wrong-balance',
-  'hooks/twice',
-  'hooks/other-act',
-  'hooks/wrong-thing',
-  'hooks/wrong-step',
-  'hooks/overtaken',
-  'hooks/revived',
-  'hooks/uses-expired-hold',
-  'hooks/hold-ends-early',
-];
-
-export const isStatement = (step: ReportStep): step is StatementStep => step.type === 'statement';
-
-export function callOfStep(step: ReportStep): CallRecord | undefined {
-  if (step.type === 'note') return undefined;
-  return step.type === 'statement' ? step.owned.called : step.called;
-}
 
 /** Merges the events and the statements by time. A COMMIT joins the step just before it, if that is of the same transaction. */
 function stepsOf(trace: Trace, names: NamesOfOrders): readonly ReportStep[] {
@@ -70,75 +39,6 @@ export function plainStepListOf(trace: Trace): StepList {
   const names = new NamesOfOrders(trace.orders);
   return { names, steps: stepsOf(trace, names), shown: [], marked: undefined };
 }
-
-/** True unless the step is known to be for other accounts than that of the failed order. */
-function mayConcernAccount(step: ReportStep, { order }: HookCounterexample): boolean {
-  const orders = isStatement(step) ? step.owned.orders : [orderOfEvent(step) ?? []].flat();
-  return order === undefined || orders.length === 0 || orders.some(({ account }) => account === order.account);
-}
-
-/** The calls that follow a wait only show that the hold has ended, unless they have touched that hold themselves. */
-function mayHaveEndedHold(step: ReportStep): boolean {
-  const called = callOfStep(step);
-  if (called === undefined) return true;
-  if (!isStatement(step) || step.owned.namedBy !== 'key') return false;
-  return step.owned.orders.some((order) => order !== called.order && order.phase === 'held');
-}
-
-/** A statement with several tables does not tell which of them has the key. */
-function tableOf({ owned: { statement } }: StatementStep): string | undefined {
-  const { names } = tablesOf(statement.shape, isWrite(statement) ? 'write' : 'read');
-  return names.length === 1 ? names[0] : undefined;
-}
-
-/**
- * Returns the last update of an account, or else the last change. An ORM finds a row by its id, so an account is known by its table, in which
- * no statement has had a key. A change without any key or account may be the heartbeat of a worker, and counts only if there is no other.
- */
-function likeliestChange(changes: readonly StatementStep[], all: readonly StatementStep[]): StatementStep | undefined {
-  const tablesWithKeys = new Set(all.flatMap((step) => (step.owned.hasOwnKey && tableOf(step)) || []));
-  const isOfAccount = (step: StatementStep): boolean =>
-    step.owned.statement.kind === 'update' && !step.owned.hasOwnKey && !tablesWithKeys.has(tableOf(step) ?? '');
-  const named = changes.filter(({ owned }) => owned.namedBy !== undefined);
-  const duringCalls = changes.filter(({ owned }) => owned.isDuringCall);
-  return (
-    named.findLast(isOfAccount) ??
-    duringCalls.findLast(isOfAccount) ??
-    named.at(-1) ??
-    changes.findLast(isOfAccount) ??
-    changes.at(-1)
-  );
-}
-
-/** Returns the step that has most probably made the books wrong, among those since they were last right. A probe (a post of a released key) never counts. */
-function stepThatHasChangedBooks(steps: readonly ReportStep[], found: HookCounterexample): ReportStep | undefined {
-  const { violation, trace } = found;
-  const suspects = steps.filter((step) => {
-    const called = callOfStep(step);
-    const mayHaveDoneIt = violation.code !== 'hooks/hold-ends-early' || mayHaveEndedHold(step);
-    return (
-      step.at > trace.wasRightAt &&
-      mayConcernAccount(step, found) &&
-      !(called && isPostOfReleasedKey(called)) &&
-      mayHaveDoneIt
-    );
-  });
-  const statements = suspects.filter(isStatement);
-  /** A fault whose `effect` is not `now` has kept the statement from the store, or has delayed it. */
-  const lost = statements.findLast(({ owned: { statement } }) => statement.fault && statement.fault.effect !== 'now');
-  const changes = statements.filter(({ isLasting }) => isLasting);
-  const isMoneyMissing = violation.moved === 'too little';
-  return (
-    (isMoneyMissing ? lost : undefined) ??
-    suspects.findLast((step) => step.type === 'request' && step.kind === 'effect') ??
-    likeliestChange(changes, steps.filter(isStatement)) ??
-    lost ??
-    (violation.code === 'hooks/hold-ends-early' ? suspects.findLast(isWaitOrKill) : undefined)
-  );
-}
-
-const isWaitOrKill = (step: ReportStep): boolean =>
-  step.type === 'note' && (step.kind === 'timer' || step.kind === 'crash');
 
 /**
  * Returns the statements that a report shows beside these events. The *central* calls show all their statements: those that were
@@ -166,16 +66,22 @@ function statementsToShow(
     statements.flatMap(({ owned: { statement } }) => (isWrite(statement) ? statement.transaction : [])),
   );
   /**
-   * Ranks a statement: 3 if it is marked or interrupted, 2 if its call is central or concurrent, 1 for a write, the end of writes or a failure in a
-   * shown call, and 0 to leave it out.
+   * Ranks a statement: 4 if it is marked or interrupted, 3 if its call is central or concurrent, 2 for a write, the end of writes or a failure in a
+   * shown call, 1 for housekeeping, which names no order and comes from no call, and 0 to leave it out.
    */
   function weightOf(step: StatementStep): number {
-    const { statement, called } = step.owned;
-    if (step === marked || wasInterrupted(statement)) return 3;
-    if (central.has(called) || (called?.overlaps.length ?? 0) > 0) return 2;
+    const { statement, called, namedBy, isDuringCall, hasOwnKey, orders: own } = step.owned;
+    const isWriteOfKey = hasOwnKey && isWrite(statement) && own.some((order) => order === found.order);
+    const hasSetEndOfHold =
+      isWriteOfKey && called?.hook === 'reserve' && found.violation.code === 'hooks/hold-ends-early';
+    if (step === marked || wasInterrupted(statement) || hasSetEndOfHold) return 4;
+    if (namedBy === undefined && !isDuringCall) return 1;
+    if (central.has(called) || (called?.overlaps.length ?? 0) > 0) return 3;
     const endsWrites =
       (statement.kind === 'commit' || statement.kind === 'rollback') && writing.has(statement.transaction);
-    return Number(shownCalls.has(called) && (isWrite(statement) || endsWrites || hasFailed(statement)));
+    const isOfShownCall = shownCalls.has(called) && (isWrite(statement) || endsWrites || hasFailed(statement));
+    /** A call whose response is left out may still have filled a cache. */
+    return isOfShownCall || isWriteOfKey ? 2 : 0;
   }
   const distanceOf = ({ at }: ReportStep): number => Math.abs(at - (marked?.at ?? 0));
   return statements
@@ -185,12 +91,10 @@ function statementsToShow(
 }
 
 export function stepListOf(found: HookCounterexample): StepList {
-  const { trace, violation } = found;
+  const { trace } = found;
   const { names, steps } = plainStepListOf(trace);
   const events = found.events.flatMap((index) => trace.events[index] ?? []);
-  const ofBooks = (): ReportStep | undefined =>
-    stepThatHasChangedBooks(steps, found) ?? events.findLast((event) => mayConcernAccount(event, found));
-  const marked = (OF_BOOKS.includes(violation.code) ? ofBooks() : undefined) ?? events.at(-1);
+  const marked = markedStepOf(steps, events, found);
   const statements = statementsToShow(steps, new Set(events), marked, found);
   /** A statement names its call, so the start of that call needs no step. */
   const senders = new Set(statements.map(callOfStep));

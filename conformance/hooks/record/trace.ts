@@ -38,6 +38,7 @@ type Event = Readonly<
       /** How far the clocks have moved, if the note is about a skip of time. */
       skippedMs?: number | undefined;
       isOfService?: boolean;
+      topUpBeganAt?: number | undefined;
     }
 >;
 
@@ -84,8 +85,10 @@ function eventWithoutTime(fact: Fact | undefined): Event | undefined {
         route: fact.route,
         frames: fact.frames,
       };
-    case 'note':
-      return { type: 'note', order: fact.about, kind: fact.kind, text: fact.text, skippedMs: fact.skippedMs };
+    case 'note': {
+      const { about, kind, text, skippedMs, topUpBeganAt } = fact;
+      return { type: 'note', order: about, kind, text, skippedMs, topUpBeganAt };
+    }
     case 'kill':
       return { type: 'note', order: undefined, kind: 'crash', text: fact.text, isOfService: fact.of === 'service' };
     default:

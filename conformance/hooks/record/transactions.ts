@@ -38,12 +38,21 @@ function callThatHasLeft(transaction: TransactionRecord, calls: readonly CallRec
  * Whether a transaction that was open at a response can explain a violation. One that has only read cannot, and neither can one that a job
  * or an unawaited COMMIT has ended soon afterwards.
  */
-function canExplain({ statements, endedAt }: TransactionRecord, responseAt: number, now: number): boolean {
+function canExplain(
+  { statements, endedAt }: TransactionRecord,
+  responseAt: number,
+  calls: readonly CallRecord[],
+  now: number,
+): boolean {
   const own = statements.filter(({ beganAt }) => beganAt <= responseAt);
   const later = statements.filter(({ beganAt }) => beganAt > responseAt);
   const hasError = own.some(hasFailed);
-  /** A further BEGIN shows that another call has got the connection. */
-  const isTakenOver = later.some(({ kind }) => kind === 'begin');
+  const isOfLaterCall = ({ kind, beganAt }: StatementRecord): boolean =>
+    kind !== 'commit' &&
+    kind !== 'rollback' &&
+    calls.some((each) => each.beganAt > responseAt && wasOpenAt(each, beganAt));
+  /** A further BEGIN shows that another call has got the connection. A client without autocommit sends none, and that call's first statement shows it. */
+  const isTakenOver = own[0]?.kind === 'begin' ? later.some(({ kind }) => kind === 'begin') : later.some(isOfLaterCall);
   if (endedAt !== undefined) return isTakenOver && (hasError || own.some(isWrite));
   const holdsLocks = statements.some((statement) => isWrite(statement) || statement.kind === 'lock');
   /** A statement without a response may be that of a job which the suite has paused. */
@@ -68,7 +77,7 @@ export function transactionLeftOpen(
   const orderBeganAt = calls.find((called) => called.order === order)?.beganAt ?? now;
   for (const transaction of transactions.filter(({ endedAt = Infinity }) => endedAt >= orderBeganAt)) {
     const called = callThatHasLeft(transaction, calls);
-    if (called?.endedAt === undefined || !canExplain(transaction, called.endedAt, now)) continue;
+    if (called?.endedAt === undefined || !canExplain(transaction, called.endedAt, calls, now)) continue;
     const response = called.thrown === undefined ? `returned "${called.outcome}"` : 'threw';
     const saw = `${callText(called)} ${response}, and left its transaction open. ${found.saw}`;
     return { hook: hookFor(called.hook, called.order.call), code: 'hooks/transaction-left-open', saw };

@@ -62,6 +62,10 @@ export type Circumstances = {
   readonly control?: 'passed' | 'none';
   /** The hook whose call was interrupted. */
   readonly interrupted?: string;
+  /** The hook whose call was stopped meanwhile, or `top-up`, if that was not the `interrupted` call. */
+  readonly stopped?: string;
+  /** No call has made the write that the report marks. */
+  readonly writer?: 'job' | 'top-up';
   /** The kill or the restart has hit the vendor's service, and not the hooks. Or it has hit one replica of either, and no other. */
   readonly killed?: 'service' | 'one replica';
   /** The same calls, with the same interruption, pass if the vendor's service runs as one process. */

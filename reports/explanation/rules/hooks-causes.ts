@@ -19,8 +19,8 @@ const NAMES_OF_JOBS = {
 } as const;
 
 /** Returns what has been interrupted: a hook or a job. */
-function victimOf({ job, interrupted = 'a call' }: Facts): string {
-  return job === undefined || job === 'not interrupted' ? interrupted.toLowerCase() : NAMES_OF_JOBS[job];
+function victimOf({ job, interrupted = 'a call', stopped = interrupted }: Facts): string {
+  return job === undefined || job === 'not interrupted' ? stopped.toLowerCase() : NAMES_OF_JOBS[job];
 }
 
 function killedOf({ killed }: Facts): string {
@@ -40,7 +40,10 @@ function interruptionOf(facts: Facts): string | undefined {
     'rival of another key': isOfJob
       ? `another process of the service runs its jobs during ${victim}`
       : `a call for another order runs during ${victim}`,
-    'top-up': `the account is topped up during ${victim}`,
+    'top-up':
+      facts.stopped === 'top-up'
+        ? `${facts.interrupted} runs during a top-up of its account`
+        : `the account is topped up during ${victim}`,
     'lagging reads': `the read replica lacks the last write during ${victim}`,
     kill: `${killed} killed during ${victim}`,
     /** The service may have got SIGTERM, and the steps say so. */

@@ -94,6 +94,10 @@ export const HOOKS_HARMS: readonly Harm[] = [
     ...harmFor(ANY, 'hooks/wrong-balance', text),
     when: { books: [books] },
   })),
+  ...['job', 'top-up'].map((writer) => ({
+    ...harmFor(ANY, 'hooks/wrong-balance', `a ${writer} leaves a wrong balance`),
+    when: { writer: [writer] },
+  })),
   ...ROWS.map(([code, text]) => harmFor(ANY, code, `the hook {hook} ${text}`)),
   ...Object.entries(RULES).map(([rule, hook]) => harm(rule, `the hook ${hook} does not keep its duties`)),
 ];

@@ -17,7 +17,9 @@ function verdictOf({ cases }: ConformanceResult): string {
   if (failed === undefined || reason === undefined) return 'no case has failed with a reason';
   // The text and the stack of an exception have ports and paths in them. Whether a control run gets through depends on the funds that are left.
   const { hook, exception: _exception, stack: _stack, control: _control, ...circumstances } = reason.facts;
-  const described = Object.entries(circumstances).map(([name, value]) => `${name}: ${value}`);
+  // These two only choose the words of the headline and the cause.
+  const { stopped: _stopped, writer: _writer, ...ofAdvice } = circumstances;
+  const described = Object.entries(ofAdvice).map(([name, value]) => `${name}: ${value}`);
   // A job that has met no fault is noticed only if a balance was seen to lag, which depends on the load.
   const certain = described.filter((each) => each !== 'job: not interrupted');
   return [`${failed.id}: ${hook} ${reason.code}`, ...certain.toSorted()].join('; ');

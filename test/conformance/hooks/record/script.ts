@@ -5,6 +5,7 @@ import type { CallRecord, Order } from '../../../../conformance/hooks/record/fac
 import { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
 import { scheduleOf, timelineOf } from '../../../../conformance/hooks/record/narration.ts';
 import { eventsShowing } from '../../../../conformance/hooks/record/shown-events.ts';
+import type { StatementStep } from '../../../../conformance/hooks/record/statement-steps.ts';
 import type { StatementRecord, Transaction } from '../../../../conformance/hooks/record/statements.ts';
 import { type StepList, stepListOf } from '../../../../conformance/hooks/record/step-list.ts';
 import { traceOf } from '../../../../conformance/hooks/record/trace.ts';
@@ -25,6 +26,9 @@ export class Script {
   readonly history = new CaseHistory(() => ++this.time);
   private readonly account = {};
   private readonly transactions = new Map<string, Transaction>();
+
+  /** The statements of a control run that has passed. */
+  control: readonly StatementStep[] = [];
 
   /** All orders have one account. Returns the order with its key. A reversal has a `parent`. */
   order(kind: Pick<Order, 'parent'> = {}): Order & { readonly key: string } {
@@ -61,7 +65,7 @@ export class Script {
 
   stepList(violation: Omit<HookViolation, 'saw'>, order: Order, trace = traceOf(this.history, order)): StepList {
     const events = eventsShowing(trace, violation.hook, undefined);
-    return stepListOf({ violation: { ...violation, saw: '' }, order, trace, events });
+    return stepListOf({ violation: { ...violation, saw: '' }, order, trace, events, control: this.control });
   }
 
   /** Returns the steps that a report shows for this violation, with `>` before the marked one. */

@@ -1,7 +1,7 @@
 /** A step of a failure gets the line of the like statements in its repeat, and none if those disagree. */
 import { expect, test } from 'vitest';
+import { isStatement } from '../../../../conformance/hooks/record/report-step.ts';
 import { markedLineOf, tracedSourcesOf } from '../../../../conformance/hooks/record/sources.ts';
-import { isStatement } from '../../../../conformance/hooks/record/step-list.ts';
 import { traceOf, traceSince } from '../../../../conformance/hooks/record/trace.ts';
 import type { HookName } from '../../../../conformance/kit/sink/hooks.ts';
 import { Script } from './script.ts';

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { isStatement } from '../../../../conformance/hooks/record/report-step.ts';
+import { ACCOUNT, Script } from './script.ts';
+
+const WRONG_BALANCE = { hook: 'post', code: 'hooks/wrong-balance' } as const;
+const DEBIT = 'UPDATE accounts SET held = 0 WHERE name = $1';
+const JOURNAL = 'INSERT INTO journal VALUES ($1)';
+const OUTBOX = 'INSERT INTO outbox VALUES ($1)';
+const ERROR = { effect: 'never', reply: 'conflict', text: '' } as const;
+
+/** The journal is written on `ofJournal`, and the transaction is on the connection `a`. */
+function post(script: Script, key: string, ofJournal: string, fails = false): void {
+  script.sql('a', 'BEGIN');
+  script.sql('a', DEBIT, { parameters: [ACCOUNT] });
+  script.sql(ofJournal, JOURNAL, { parameters: [key] });
+  script.sql('a', OUTBOX, { parameters: [key], ...(fails && { fault: ERROR }) });
+  script.sql('a', fails ? 'ROLLBACK' : 'COMMIT');
+}
+
+/** Returns the script of a post that makes these tries. */
+function scriptOf(ofJournal: string, ...failures: readonly boolean[]) {
+  const script = new Script();
+  const order = script.order();
+  const end = script.call('post', order);
+  for (const fails of failures) post(script, order.key, ofJournal, fails);
+  end('done');
+  return { script, order };
+}
+
+function reportOf(ofJournal: string, ...failures: readonly boolean[]): readonly string[] {
+  const [control, { script, order }] = [scriptOf(ofJournal, false), scriptOf(ofJournal, ...failures)];
+  script.control = control.script.stepList(WRONG_BALANCE, control.order).steps.filter(isStatement);
+  return script.report(WRONG_BALANCE, order);
+}
+
+test('the write that has outlived its rollback is marked, and each write says whether it has lasted', () => {
+  expect(reportOf('pool', true, false).slice(0, 5)).toEqual([
+    "post(key-1)  BEGIN; UPDATE accounts SET held = 0 WHERE name = 'account-1' → 1 row, undone later",
+    "> post(key-1)  INSERT INTO journal VALUES ('key-1') → 1 row, COMMITTED outside the open transaction",
+    "post(key-1)  INSERT INTO outbox VALUES ('key-1') → FAULT: it fails with an error",
+    'post(key-1)  ROLLBACK',
+    "post(key-1)  BEGIN; UPDATE accounts SET held = 0 WHERE name = 'account-1' → 1 row",
+  ]);
+});
+
+test('if no write is too many, the first one that is missing is marked', () => {
+  expect(reportOf('a', true)[0]).toMatch(/^> .*UPDATE accounts.*undone later$/);
+});
+
+test('without a control run, the write to the balance is marked, and not the outbox after it', () => {
+  const script = new Script();
+  const order = script.order();
+  script.call('reserve', order)('done');
+  script.sql('job', 'UPDATE accounts SET held = held - amount FROM holds WHERE key = $1', { parameters: [order.key] });
+  script.sql('job', OUTBOX, { parameters: [order.key] });
+  expect(script.report(WRONG_BALANCE, order)).toContainEqual(expect.stringMatching(/^> background {2}UPDATE accounts/));
+});
+
+test('the statements of a top-up are named so, although a call for the account is open', () => {
+  const script = new Script();
+  const order = script.order();
+  script.history.add({ type: 'note', kind: 'fault', text: 'ledger.deposit begins', about: undefined });
+  script.sql('top-up', 'BEGIN');
+  const resume = script.hold('top-up', DEBIT, { parameters: [ACCOUNT] });
+  const end = script.call('post', order);
+  resume();
+  script.sql('top-up', 'UPDATE accounts SET free = 9 WHERE name = $1', { parameters: [ACCOUNT] });
+  script.sql('top-up', 'COMMIT');
+  end('done');
+  script.history.add({ type: 'note', kind: 'fault', text: 'ledger.deposit adds 9', about: undefined, topUpBeganAt: 0 });
+  expect(script.report(WRONG_BALANCE, order)).toContainEqual(
+    expect.stringMatching(/^> top-up {2}UPDATE accounts SET free/),
+  );
+});
