@@ -69,10 +69,10 @@ types_of_core() {
   (cd "$work/core" && npm run -s types)
 }
 
-# main_job [WRAPPER]: `npm start` must print each line that the README's first screen shows of it.
+# main_job [WRAPPER]: `npm start` must print each line that the README shows of it.
 main_job() {
   "$@" npm start >"$work/start.txt" 2>&1 || { cat "$work/start.txt"; return 1; }
-  awk '/^```text/ { shown = 1; next } shown && /^```/ { exit } shown && $0 != "…"' README.md >"$work/shown.txt"
+  awk '/^`npm start` reports/ { near = 1 } near && /^```text/ { shown = 1; next } shown && /^```/ { exit } shown && $0 != "…"' README.md >"$work/shown.txt"
   [ -s "$work/shown.txt" ] && grep -xFf "$work/shown.txt" "$work/start.txt" | diff "$work/shown.txt" -
 }
 

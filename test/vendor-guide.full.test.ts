@@ -81,6 +81,19 @@ test('its commands print what it shows, and the run of the fresh starter is shor
   expectShort(ran.find(({ commands }) => commands.trim() === 'npx vitest run')?.output ?? '');
 });
 
+test("the README's hooks fail as it shows, and pass after its repair", () => {
+  const path = join(project, 'readme');
+  mkdirSync(path);
+  onTestFinished(() => rmSync(path, { recursive: true }));
+  writeFileSync(join(path, 'package.json'), '{ "type": "module" }');
+  const wholeSuite = { info: 'sh', text: 'npx vitest run\n', follows: false };
+  const isOther = (commands: string) => !commands.startsWith('npx vitest');
+  const [failing, repaired] = runBlocks([...blocksOf('README.md'), wholeSuite], isOther, { path, env }).ran;
+  expect(failing?.shown).toContain('HOOK-RELEASE');
+  expect(failing && missingFrom(failing), failing?.output).toEqual([]);
+  expect(repaired?.output).toMatch(/Tests +\d+ passed \| \d+ skipped/);
+});
+
 test('its files pass tsc --strict', () => {
   /** The tests below have no server. */
   onTestFinished(() => rmSync(join(project, 'wallet.test.ts')));

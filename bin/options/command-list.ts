@@ -26,7 +26,7 @@ const [TEST, DRAFT, GATE, FAILURE, EXTRA] = TASKS;
 
 /** The opening of the help, of the README and of the package's description. */
 export const PURPOSE =
-  'Find the crash or race that makes a checkout charge without booking. Test your service in a two-phase commit, and check changes to the protocol itself.';
+  'Find the crash, race or retry that makes your service charge twice or lose a reservation, and check changes to a two-phase commit protocol.';
 
 /** A row of the help says what the user has, such as "a service to test", and then which commands to run. */
 export type HelpUseCase = readonly [has: string, ...commands: string[]];

@@ -16,6 +16,7 @@ const VENDOR = 'docs/guides/vendor.md';
 const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
   ['README.md', 'npm install', 'needs the packed package; test/vendor-guide.full.test.ts installs that'],
+  ['README.md', 'npx vitest', 'needs the packed package; test/vendor-guide.full.test.ts runs the example with that'],
   ['README.md', 'npm run build', 'builds the clone; .ci/run does it'],
   [VENDOR, '', 'needs the packed package; test/vendor-guide.full.test.ts runs all of it with that'],
   ['docs/guides/your-store.md', '', 'goes on from the tutorial; test/vendor-guide.full.test.ts runs both'],

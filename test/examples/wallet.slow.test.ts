@@ -1,4 +1,4 @@
-/** The README and two guides show the report on `examples/wallet` as a test runner prints it. */
+/** Two guides show the report on `examples/wallet` as a test runner prints it. */
 import { join } from 'node:path';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
@@ -40,7 +40,7 @@ test('the pages show its report, whose location is the line of the lost update',
   onTestFinished(() => process.chdir(home));
   const { message, stack } = await failureOfWallet();
   const output = `Error: ${message}`;
-  for (const page of ['README.md', 'docs/guides/failed.md', 'docs/guides/your-store.md']) {
+  for (const page of ['docs/guides/failed.md', 'docs/guides/your-store.md']) {
     const block = blocksOf(page).find(({ text }) => text.includes('wallet.ts:'));
     expect(missingFrom({ output, shown: block?.text ?? 'no block' }), `${page}\n${output}`).toEqual([]);
   }

@@ -60,7 +60,7 @@ const ledgerFunction = aFunction(LEDGER_FORM);
 export const ledgerSchema = z.object({
   open: ledgerFunction.describe('`open({ account, currency, funds })` makes an unused account from which exactly `funds` can be reserved. If it returns a string, a number or a bigint, that value is `account` from then on.'),
   balance: ledgerFunction.describe("`balance({ account, currency })` returns what can still be reserved (`free`), the sum of the open reservations (`held`), and the sum of the payments (`paid`): at least `free`, or both of the others. It may add `parts`, such as `{ cash, bonus }`. Count in the unit of `funds`, a minor unit such as the cent. A driver's string, bigint, decimal or null will do."),
-  deposit: ledgerFunction.optional().describe('The optional `deposit({ account, amount, currency })` adds `amount` to `free`, by the code with which your application does that. The suite runs such a top-up while a hook is paused, and inside a started service also the other way round.'),
+  deposit: ledgerFunction.optional().describe('The optional `deposit({ account, amount, currency })` adds `amount` to `free`, by the code with which your application does that. The suite runs such a top-up while a hook is paused. Inside a started service, it also pauses the top-up and runs a hook.'),
   received: ledgerFunction.optional().describe('The optional `received({ currency })` returns all that the payees and the house have got, with fees and payouts, less refunds. It is one sum for the whole store.'),
   act: ledgerFunction.optional().describe('The optional `act({ account, amount, currency })` returns the act that takes `amount` from the account. The default is `{ amount, currency, account }`.'),
   maxFunds: atLeast(LEAST_FUNDS).describe(`The most that an account can have: at least ${LEAST_FUNDS}, and 1,000,000 by default. The suite scales its orders to fit.`),
@@ -118,14 +118,13 @@ const storesByName = (database: HooksOptions['database']): object => Object.from
 const stores = z.preprocess(storesByName, z.record(z.string(), urlOr(storeSchema, HOW_TO_GIVE_STORE)));
 const service = urlOr(serviceSchema, HOW_TO_GIVE_SERVICE).transform((each) => ({ ...each, title: '`provider`' }));
 
-// biome-ignore format: each row is a field with its line in the manual
-export const optionsSchema = z.object({
-  ledger: z.preprocess(refuseMisspeltFunction, ledgerSchema).optional().describe('How an account is opened, and how its balance is read. The suite then checks [the money](#the-money) after each call.'),
-  provider: service.optional().describe('[The service](#your-service) that the hooks call, by HTTP or gRPC. The suite interrupts their requests.'),
-  database: stores.transform(describeStores).optional().describe('[The stores](#your-store) of the hooks, or of a service that the suite starts, such as PostgreSQL, MySQL, Redis or MongoDB. The suite interrupts their statements or writes.'),
-  replicas: replicas.describe('How many [processes of the hooks](#replicas) get concurrent calls. The default is 2 with a `database` and a `ledger`, and else 1.'),
-  longSkips: aSwitch.describe('With `true`, [weeks pass](#the-clock) on any store, and without a fence. That removes the protection of your data: your jobs may really delete it.'),
-  always: aFunction<HooksOptions['always']>('give one that throws if the books are wrong').optional().describe('[A rule of your books](#an-invariant) that balances do not show. The suite checks the rule after each call.'),
+const optionsSchema = z.object({
+  ledger: z.preprocess(refuseMisspeltFunction, ledgerSchema).optional(),
+  provider: service.optional(),
+  database: stores.transform(describeStores).optional(),
+  replicas,
+  longSkips: aSwitch,
+  always: aFunction<HooksOptions['always']>('give one that throws if the books are wrong').optional(),
 } satisfies Record<keyof HooksOptions, z.ZodType>);
 
 const titleOf = (path: readonly PropertyKey[]): string => `\`${path.filter((part) => part !== UNNAMED).join('.')}\``;

@@ -77,10 +77,9 @@ test('the short run catches at least 70% of the faults of the corpus', () => {
   expect(FAULTS.filter(isCaught).length / FAULTS.length).toBeGreaterThanOrEqual(0.7);
 });
 
-test('the tutorial and the figures state the share that the records give', () => {
+test('the figures state the share that the records give', () => {
   const caught = FAULTS.filter(isCaught).length;
   const caughtByWhole = FAULTS.filter(recordedCaseOf).length;
-  expect(page('guides/vendor.md')).toContain(`catches ${caught} of the ${FAULTS.length} bugs`);
   expect(page('explanation/figures.md')).toContain(
     `at least ${caught} of ${FAULTS.length}, and the whole suite ${caughtByWhole}`,
   );
