@@ -2,9 +2,10 @@
  * Explains the failure of a generated history. Control runs replay smaller and smaller histories (`../histories/shrink.ts`), and the report shows the smallest
  * one that still fails. If that history has a wait, many orders or concurrent lookups, a last control run without them shows whether they are the cause.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { scheduleId } from '../../harness/search/saved.ts';
 import type { History } from '../histories/history.ts';
-import { hasWait, isSameHistory, ofAccount, shrink, WITHOUT_CAUSE } from '../histories/shrink.ts';
+import { hasWait, ofAccount, shrink, WITHOUT_CAUSE } from '../histories/shrink.ts';
 import { circumstancesOfPlainCalls, hasKilledService } from '../record/circumstances.ts';
 import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
 import { eventsShowing } from '../record/shown-events.ts';
@@ -45,7 +46,7 @@ async function causeOf(
   history: History,
 ): Promise<{ after: Cause; control?: 'passed' } | undefined> {
   const causes = (['many orders', 'concurrent lookups', 'wait'] as const).filter(
-    (cause) => !isSameHistory(WITHOUT_CAUSE[cause](history), history),
+    (cause) => !isDeepStrictEqual(WITHOUT_CAUSE[cause](history), history),
   );
   for (const after of causes)
     if ((await replay(trial, open, WITHOUT_CAUSE[after](history))).hasPassed) return { after, control: 'passed' };

@@ -2,6 +2,7 @@
  * Shrinks a failing history. It first keeps only the account that has failed. It then leaves out whole kinds of steps, single orders and single steps, and
  * keeps each smaller history that still fails. Each try is a replay on the real hooks, so their number is limited.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { accountOf, type History, isForAll, type Step, withSteps } from './history.ts';
 
 const BUDGET = 36;
@@ -30,10 +31,24 @@ function without(history: History, isLeftOut: (step: Step) => boolean): History 
 const isOfManyOrders = (step: Step, { orders }: History): boolean =>
   'order' in step && orders[step.order]?.count !== undefined;
 
+/** Replaces each order that stands for many by so many single ones. The first keeps the name, since it may be the one that has failed. */
+function withFewOrders(history: History, few: number): History {
+  const namesOf = (name: string): readonly string[] =>
+    history.orders[name]?.count === undefined ? [name] : Array.from({ length: few }, (_, at) => name + '+'.repeat(at));
+  const orders = Object.entries(history.orders).flatMap(([name, { count: _, ...single }]) =>
+    namesOf(name).map((each) => [each, single] as const),
+  );
+  const steps = history.steps.flatMap((step): readonly Step[] => {
+    const names = 'order' in step ? namesOf(step.order) : [];
+    return names.length > 1 ? names.map((order) => ({ ...step, order })) : [step];
+  });
+  return { ...history, orders: Object.fromEntries(orders), steps };
+}
+
 /** Each function leaves out one thing that a failure may need, and that a report can name as its cause. */
 export const WITHOUT_CAUSE = {
   wait: (history: History): History => without(history, isForAll),
-  'many orders': (history: History): History => without(history, (step) => isOfManyOrders(step, history)),
+  'many orders': (history: History): History => withFewOrders(history, 1),
   'concurrent lookups': (history: History): History => ({
     ...history,
     steps: history.steps.map((step) => (step.do === 'lookup' ? { ...step, atOnce: 1 } : step)),
@@ -42,9 +57,6 @@ export const WITHOUT_CAUSE = {
 
 export const ofAccount = (history: History, account: string): History =>
   without(history, (step) => !isForAll(step) && accountOf(step, history) !== account);
-
-export const isSameHistory = (one: History, other: History): boolean =>
-  JSON.stringify(one.steps) === JSON.stringify(other.steps);
 
 /** Returns the ways to make a history smaller, with those that leave out the most first. `order` is the order that has failed. */
 function simplificationsOf(first: History, order: string): readonly ((history: History) => History)[] {
@@ -60,6 +72,7 @@ function simplificationsOf(first: History, order: string): readonly ((history: H
     WITHOUT_CAUSE.wait,
     (history) => without(history, isOfOtherOrder),
     WITHOUT_CAUSE['many orders'],
+    (history) => withFewOrders(history, 2),
     (history) => without(history, (step) => isOfOtherOrder(step) && !isOfManyOrders(step, history)),
     (history) => without(history, (step) => step.do === 'restart'),
     (history) => without(history, (step) => isWait(step) && step !== history.steps.findLast(isWait)),
@@ -80,7 +93,7 @@ export async function shrink(
   let spent = 0;
   for (const simplify of simplificationsOf(history, order)) {
     const candidate = simplify(smallest);
-    if (candidate.steps.length === 0 || isSameHistory(candidate, smallest)) continue;
+    if (candidate.steps.length === 0 || isDeepStrictEqual(candidate, smallest)) continue;
     spent += hasWait(candidate) ? COST_OF_WAIT : 1;
     if (spent > BUDGET) break;
     if (await fails(candidate)) smallest = candidate;

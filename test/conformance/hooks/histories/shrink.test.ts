@@ -53,3 +53,18 @@ test('a failure that does not come again gives no history, after a bounded numbe
 test('a saved history whose step names an unknown order is refused', () => {
   expect(historySchema.safeParse({ ...HISTORY, steps: life('o9') }).error?.message).toContain('that the history lacks');
 });
+
+test.each([
+  [1, ['o1']],
+  [2, ['o1', 'o1+']],
+])('if the failure of many equal orders needs only %i of them, those remain as single orders', async (needed, left) => {
+  const single = { account: 'a1', amount: 1, seconds: 60 };
+  const many: History = {
+    accounts: { a1: 500 },
+    orders: { o1: { ...single, count: 110 } },
+    steps: [{ do: 'reserve', order: 'o1' }],
+  };
+  const fails = async ({ orders }: History) =>
+    Object.values(orders).reduce((sum, { count = 1 }) => sum + count, 0) >= needed;
+  expect((await shrink(many, 'o1', fails))?.orders).toEqual(Object.fromEntries(left.map((name) => [name, single])));
+});
