@@ -10,11 +10,9 @@ import { readProcFile, undefinedIfThrows } from './launch/tree.ts';
 const MOUNT_POINT_COLUMN = 4;
 const REMOVAL_TRIES = 5;
 
-/** The table writes a space, a tab, a line break and a backslash in octal. Each other character of `readProcFile` is one byte. */
-function decodedPath(written: string): string {
-  const bytes = written.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
-  return Buffer.from(bytes, 'latin1').toString();
-}
+/** The table writes a space, a tab, a line break and a backslash in octal. */
+const decodedPath = (written: string): string =>
+  written.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
 
 /** A path at which something is mounted: the folder itself, or a file or folder in it. Only Linux tells. */
 export function mountPointIn(folder: string): string | undefined {

@@ -79,14 +79,9 @@ export class OffClockDetector {
    */
   private mayBelongToOthers(pid: number): boolean {
     const maps = readProcFile(`${pid}/maps`);
-    if (maps !== '') return !this.hasClockIn(maps);
+    if (maps !== '') return !maps.includes(this.clock.path);
     /** The maps of another user's process cannot be read. If that process is older than the harness, the harness has not started it. */
     return startTickOf(pid) < startTickOf(process.pid);
-  }
-
-  /** `maps` has one character for each byte, and the path may have letters of several bytes. */
-  private hasClockIn(maps: string): boolean {
-    return maps.includes(Buffer.from(this.clock.path).toString('latin1'));
   }
 
   /** Returns false if the main thread has run meanwhile (each reading of `usage` is new), since it may then be loading a program. */
@@ -97,7 +92,7 @@ export class OffClockDetector {
     /** The launcher reports each program that its descendants start. */
     const tracer = tracerOf(pid);
     const isBelowLauncher = tracer !== undefined && this.isLauncher(programOf(tracer));
-    if (!isBelowLauncher) this.examineProgram(program, this.hasClockIn(maps));
+    if (!isBelowLauncher) this.examineProgram(program, maps.includes(this.clock.path));
     return true;
   }
 

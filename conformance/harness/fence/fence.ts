@@ -285,7 +285,7 @@ export class Fence implements CommandFence {
     const birthOf = (path: string): number | undefined => undefinedIfThrows(() => statSync(path).birthtimeMs);
     const isOld = (path: string): boolean => (birthOf(path) ?? Infinity) <= (birthOf(this.journal.folder) ?? 0);
     const path = (this.setting.followers?.programIds ?? [])
-      .map((pid) => Buffer.from(readProcFile(`${pid}/maps`), 'latin1').toString())
+      .map((pid) => readProcFile(`${pid}/maps`))
       .filter((maps) => maps.includes(realPathOf(clockPath, true)))
       .flatMap((maps) => [...maps.matchAll(SHARED_MAPPING)].map(([, mapped = '']) => mapped))
       .find((mapped) => !belongsToTest(this.journal, mapped) && isOld(mapped));

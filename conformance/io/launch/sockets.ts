@@ -44,7 +44,7 @@ export function localServers(): readonly LocalServer[] {
     return row[STATE] === CONNECTED ? { at: portOf(row[REMOTE_ADDRESS]) } : [];
   });
   /** `readProcFile` gives one character for each byte, and a path may have letters of several bytes. */
-  const unixTable = Buffer.from(readProcFile(`${process.pid}/net/unix`), 'latin1').toString();
+  const unixTable = readProcFile(`${process.pid}/net/unix`);
   const onPaths = [...unixTable.matchAll(UNIX_LISTENER)].map(([, inode, at = '']) => ({
     at,
     socket: socketName(inode),
