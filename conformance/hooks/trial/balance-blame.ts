@@ -3,7 +3,7 @@
  *
  * | The balance | Hook | Code |
  * | --- | --- | --- |
- * | lacks a payment that the service may have deleted | post | `forgets-key` |
+ * | lacks only the `paid` of a payment that the service may have deleted | post | `forgets-key` |
  * | would be right if an open hold had ended | reserve | `hold-ends-early` |
  * | is wrong after a late reserve for a key that has ended a day ago | reserve | `forgets-key` |
  * | is wrong after a reserve that its release had overtaken | release | `overtaken` |

@@ -127,15 +127,17 @@ export class BalanceReader {
     return free >= 0 && describeWrongBalance(found, withoutHolds) === undefined ? holds[0] : undefined;
   }
 
-  /** Returns a payment that the service may have deleted for its age, if the balance that was read last has less `paid` than it must. */
+  /** Returns a payment that the service may have deleted for its age, if the balance that was read last has less `paid` than it must, and is right otherwise. */
   paymentThatIsForgotten(account: TestAccount): Order | undefined {
     const { paid } = expectedBalance(
       0,
       amountsOf(account, isPayment).map((amount) => ({ amount, state: 'paid' })),
     );
-    const isLower = Number(this.lastBalance?.paid) < Number(paid);
+    const { paid: _, ...ofFunds } = this.expectedBalanceOf(account);
+    const found = withoutExpiredHolds(this.lastBalance ?? {}, ofFunds, amountsOf(account, isExpiredHold));
+    const lacksOnlyPaid = Number(found.paid) < Number(paid) && describeWrongBalance(found, ofFunds) === undefined;
     return [...account.orders.keys()].find(
-      (order) => isLower && isPayment(order) && this.driver.ages.mayBeForgotten(order),
+      (order) => lacksOnlyPaid && isPayment(order) && this.driver.ages.mayBeForgotten(order),
     );
   }
 

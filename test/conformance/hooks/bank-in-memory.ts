@@ -58,6 +58,7 @@ export function bankWith(...traits: string[]) {
         }
         const isOld = hold.state !== 'held' && hold.madeAt < Date.now() - 20 * DAY && hold.endsAt < Date.now();
         if (has('deletes old records') && isOld) holds.delete(key);
+        if (has('a clean-up gives old payments back') && isOld && hold.state === 'paid') giveBack(hold, 'expired');
       }
     }
     function everyNight() {

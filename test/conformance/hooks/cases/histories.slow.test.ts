@@ -68,6 +68,12 @@ test('a bank that deletes old records gets only the warning, with the age', KNOW
   expect(result.oddities).toEqual([expect.stringMatching(/not known 3\d days/)]);
 });
 
+test('money that an old payment gives back is no forgotten key', KNOWN, async () => {
+  const options = { cases: ['hooks-time'], acceptWarnings: ['forgets-keys'] };
+  const { exitCode, result, text } = await tested(['a clean-up gives old payments back'], options);
+  expect([exitCode, blamedIn(result)], text).toEqual([1, [expect.stringContaining('hooks/wrong-balance')]]);
+});
+
 test('a nightly settlement gets its day, and fails if it books too little', KNOWN, async () => {
   const cases = ['hooks-plain', 'hooks-overtaking', 'hooks-time'];
   const right = await tested(['settles each night'], { cases });
