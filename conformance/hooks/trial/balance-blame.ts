@@ -10,7 +10,6 @@
  * | has gained funds by the post or release of an expired hold | that hook | `uses-expired-hold` |
  * | is wrong in any other way | the suspected call, or release for an expiry | `wrong-balance` |
  */
-import { DAY } from '../../harness/effects-file/lengths.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
 import { hasReservedAfterRelease } from '../record/circumstances.ts';
@@ -48,7 +47,7 @@ export function blameForBalance(
 
   const isAfterCall = history.calls.findLast((called) => account.orders.has(called.order)) === history.calls.at(-1);
   const isLateReserve = suspect.hook === 'reserve' && (order.phase === 'posted' || order.phase === 'released');
-  if (isLateReserve && isAfterCall && ages.msSinceEnd(order) >= DAY)
+  if (isLateReserve && isAfterCall && ages.wasReservedWhenOld(order))
     return { order, hook: 'reserve', code: 'hooks/forgets-key' };
   const wasOvertaken = hasReservedAfterRelease(history, order);
   /** A job that ends an expired hold does the work of `release`. */

@@ -80,9 +80,11 @@ export function firstRunSetupOf(
   const mayHaveClock = whyNoClockIn(options) === undefined;
   const wantsClockForJobs = demands.clockForJobs === 'from the start' && (learnt.hasJobs || learnt.hasWaitingWorker);
   const wantsClockForWait = demands.skipsWait === true && wouldKeepOthersWaiting(setup);
+  /** Without a clock, a case could not see what such a job books for the payees. */
+  const wantsClockForReceipts = learnt.hasLateReceipts;
   const isClockForJobs =
     demands.skipsTime !== true &&
-    (wantsClockForJobs || wantsClockForWait) &&
+    (wantsClockForJobs || wantsClockForWait || wantsClockForReceipts) &&
     mayHaveClockForJobs(options, learnt, demands);
   const skipsTime = isClockForJobs || (demands.skipsTime === true && mayHaveClock);
   const skipsSilences = demands.skipsSilences === true && mayHaveClock && !learnt.isClockUnusable;

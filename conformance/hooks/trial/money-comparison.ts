@@ -184,13 +184,13 @@ export class MoneyComparison {
     this.moveBeforeShortfall = undefined;
     const ruling = difference === undefined ? 'right' : await received.ruleOn(difference, isLast);
     if (ruling === 'later') this.moveBeforeShortfall = move;
-    if (typeof ruling === 'object') verdict.warn(ruling);
-    if (ruling !== 'violation') return;
+    if (typeof ruling === 'string') return;
+    if ('warning' in ruling) return verdict.warn(ruling.warning);
     /** A job does the work of the post, whichever hook has run last. */
     const { hook, order } = move.called;
     const isOfJob = received.isLate || this.lagMs !== undefined;
     const blame = isOfJob ? ({ hook: 'post', isOfInvariant: true } as const) : { hook: hookFor(hook, order.call) };
-    const saw = `${isOfJob ? 'Once the jobs had run' : `After ${callText(move.called)}`}, ${difference}.`;
+    const saw = `${isOfJob ? 'Once the jobs had run' : `After ${callText(move.called)}`}, ${ruling.violation}.`;
     this.report({ ...blame, code: 'hooks/wrong-balance', books: 'received', saw }, move, order);
   }
 

@@ -18,6 +18,8 @@ export class OrderAges {
   private readonly holdEnds = new Map<Order, number>();
   /** When the first post or release of each order began. */
   private readonly endings = new Map<Order, number>();
+  /** The orders that have had a reserve a day or more after their end. */
+  private readonly reservedWhenOld = new Set<Order>();
   private readonly history: CaseHistory;
   readonly now: () => number;
 
@@ -28,6 +30,7 @@ export class OrderAges {
 
   /** Call this just before a call is sent. */
   noteCall({ hook, order }: Pick<CallRecord, 'hook' | 'order'>): void {
+    if (hook === 'reserve' && this.msSinceEnd(order) >= DAY) this.reservedWhenOld.add(order);
     if (hook === 'reserve') this.holdEnds.getOrInsert(order, this.now() + order.call.holdMs);
     else if (hook !== 'lookUp') this.endings.getOrInsert(order, this.now());
   }
@@ -57,6 +60,10 @@ export class OrderAges {
   /** After a day, a service may have forgotten the idempotency key of a post. The last hour is left out, since a service may round. */
   mayRepeatPost(order: Order): boolean {
     return this.now() - (this.endings.get(order) ?? Infinity) < DAY - HOUR;
+  }
+
+  wasReservedWhenOld(order: Order): boolean {
+    return this.reservedWhenOld.has(order);
   }
 
   mayBeForgotten(order: Order): boolean {

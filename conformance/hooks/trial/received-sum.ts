@@ -3,7 +3,7 @@
  * less its refunds.
  *
  * A job may bring the sum up to date only after hours, as a nightly settlement does. So money that is missing counts only at the end of the case, after a day on a
- * moved clock. Once such a job is known, only the cases with a clock read the sum, and they first let the jobs of earlier cases run.
+ * moved clock. Once such a job is known, each case gets a clock, and first lets the jobs of earlier cases run.
  */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { durationAsText } from '../../harness/effects-file/lengths.ts';
@@ -12,8 +12,8 @@ import type { Order } from '../record/facts.ts';
 import { type BackgroundJobs, LONGEST_RETRY_MS } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
 
-/** What a sum that stays wrong comes to. `later` leaves the decision to the end of the case. */
-type Ruling = 'violation' | 'later' | 'right' | Remark;
+/** What a sum that stays wrong comes to. `later` leaves the decision to the end of the case, and a `violation` has the last difference. */
+type Ruling = 'later' | 'right' | { readonly warning: Remark } | { readonly violation: string };
 
 interface Moved {
   readonly paid: number;
@@ -91,22 +91,24 @@ export class ReceivedSum {
     return `\`ledger.received\` has ${change}. Expected the payments of ${paid}${refunds}`;
   }
 
-  /** Decides about a `difference` that has outlasted the lag of a balance. It may end the trial for a rerun on a clock. With `isLast`, it gives a job its day. */
-  async ruleOn(difference: string, isLast: boolean): Promise<Ruling> {
+  /** Decides about a difference that has outlasted the lag of a balance. It may end the trial for a rerun on a clock. With `isLast`, it gives a job its day. */
+  async ruleOn(first: string, isLast: boolean): Promise<Ruling> {
     const { jobs } = this;
-    if (jobs === undefined) return 'violation';
+    if (jobs === undefined) return { violation: first };
     const mayBeOfEarlierCase = jobs.areKnown && this.start?.isSettled === false;
     const mayBeUnderWay = this.lastRead === 'between' || mayBeOfEarlierCase;
-    if (mayBeUnderWay && jobs.couldMoveAllClocks) jobs.rerunIfNoClock(difference);
+    if (mayBeUnderWay && jobs.couldMoveAllClocks) jobs.rerunIfNoClock(first);
     this.isPostponed = mayBeUnderWay && !isLast;
     if (this.isPostponed) return 'later';
     const isRight = async (): Promise<boolean> => (await this.difference()) === undefined;
     const hasHadItsDay = mayBeUnderWay && (await jobs.awaitRetry(isRight));
-    if (mayBeUnderWay && (await isRight())) return this.noteLateJob(jobs);
+    const difference = mayBeUnderWay ? await this.difference() : first;
+    if (difference !== first) this.noteLateJob(jobs);
+    if (difference === undefined) return 'right';
     const isSettled = !mayBeUnderWay || hasHadItsDay || (this.movedWhenRight.paid > 0 && !jobs.areKnown);
     const warning = this.warningInPlaceOf(difference, isSettled);
     if (warning !== undefined) this.stop();
-    return warning ?? 'violation';
+    return warning === undefined ? { violation: difference } : { warning };
   }
 
   /** Returns a warning if right hooks could have this wrong sum. */
@@ -128,10 +130,9 @@ export class ReceivedSum {
       : undefined;
   }
 
-  private noteLateJob(jobs: BackgroundJobs): 'right' {
+  private noteLateJob(jobs: BackgroundJobs): void {
     this.isLate = true;
     jobs.areKnown = true;
-    return 'right';
   }
 
   private async readStart(isSettled: boolean): Promise<void> {

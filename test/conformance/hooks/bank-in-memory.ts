@@ -31,7 +31,7 @@ export function bankWith(...traits: string[]) {
       0,
     );
   const isPayment = ({ state }: Hold) => state === 'paid' || state === 'refunded';
-  const settlesLate = has('settles each night') || has('the settlement skips a cent');
+  const settlesLate = traits.some((trait) => trait.includes('settle'));
 
   const createHooks: CreateHooks = ({ dataDir }) => {
     const books = booksIn(dataDir);
@@ -65,6 +65,7 @@ export function bankWith(...traits: string[]) {
       for (const hold of holds.values()) {
         if (hold.isSettled || (!isPayment(hold) && hold.state !== 'refund')) continue;
         hold.isSettled = true;
+        if (has('the settlement skips large payments') && hold.amount > 100_000) continue;
         books.received +=
           hold.state === 'refund' ? -hold.amount : hold.amount - Number(has('the settlement skips a cent'));
       }

@@ -74,6 +74,22 @@ test('money that an old payment gives back is no forgotten key', KNOWN, async ()
   expect([exitCode, blamedIn(result)], text).toEqual([1, [expect.stringContaining('hooks/wrong-balance')]]);
 });
 
+test(
+  'once a settlement is known, every case gives it its day, and a report has the sum after that day',
+  KNOWN,
+  async () => {
+    const { result, text } = await tested(['the settlement skips large payments'], {
+      cases: ['hooks-plain', 'hooks-repeats'],
+      jobs: 1,
+    });
+    expect(
+      result.cases.map(({ verdict }) => verdict.verdict),
+      text,
+    ).toEqual(['passed', 'failed']);
+    expect(result.cases[1]?.failed[0]?.saw).toMatch(/^Once the jobs had run, `ledger.received` has grown by [1-9]/);
+  },
+);
+
 test('a nightly settlement gets its day, and fails if it books too little', KNOWN, async () => {
   const cases = ['hooks-plain', 'hooks-overtaking', 'hooks-time'];
   const right = await tested(['settles each night'], { cases });
