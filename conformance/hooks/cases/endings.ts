@@ -5,7 +5,7 @@ import { usualTransitionOf } from '../order/machine.ts';
 import type { EndingName } from '../plan/row.ts';
 import type { CallRecord, CompletedCall, Order } from '../record/facts.ts';
 import { RULE_OF_HOOK } from '../record/violation.ts';
-import { continueAsKit, endOrder, expectReleased } from '../trial/steps.ts';
+import { continueAsKit, endOrder, expectReleased, releaseAfterRefusedPost } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { letJobOfPostEnd } from './job-faults.ts';
 import { callThenEndOrder } from './repeats.ts';
@@ -27,12 +27,10 @@ export async function endAfter(trial: HooksTrial, { hook, order }: CompletedCall
   } else await trial.calls.untilDefinite('lookUp', await endOrder(trial, order, 'post'));
 }
 
-/** The post of an expired hold may be refused, and the hold is then released. */
 async function endExpiredHold(trial: HooksTrial, called: CompletedCall): Promise<void> {
   const { order, outcome } = called;
   if (order.phase === 'posting' && outcome !== 'refused') await trial.calls.untilDefinite('post', order);
-  if (order.phase !== 'posted') await endOrder(trial, order, 'release');
-  await endAfter(trial, called);
+  await (order.phase === 'posting' ? releaseAfterRefusedPost(trial, order) : endAfter(trial, called));
 }
 
 /** Returns an ending that first ends the orders of the rivals, and at last checks the slow invariants too. */

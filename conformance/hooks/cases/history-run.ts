@@ -10,8 +10,9 @@ import { RETRY_DELAYS_MS } from '../record/retries.ts';
 import { audit, auditSample, isRefunded } from '../trial/audit.ts';
 import { unlessAccountIsNotJudged } from '../trial/doubts.ts';
 import { USUAL_HOLD_MS } from '../trial/driver.ts';
+import { isAcceptedOnNewAccount } from '../trial/lack-of-funds.ts';
 import { hasDefiniteOutcome, retryUntil } from '../trial/retried.ts';
-import { endOrder, reversalOf } from '../trial/steps.ts';
+import { endOrder, releaseAfterRefusedPost, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial, OpenHistory } from '../trial/trial.ts';
 import { HistoryWaits } from './history-waits.ts';
 import { untilMoneyMoved } from './job-faults.ts';
@@ -158,13 +159,13 @@ export class HistoryRun {
       case 'lookup':
         return this.lookUp(order, step.atOnce);
       case 'refund':
-        return this.refund(order);
+        return this.refund(order, step.order);
       case 'audit':
         return isNew ? undefined : audit(trial, order);
     }
   }
 
-  /** Hooks may decline an unusual order by an exception, or by "not now" for ever. The kit then releases its key. */
+  /** Hooks may decline an unusual amount or length by an exception, or by "not now" for ever. The kit then releases its key. */
   private async askForFunds(hook: 'reserve' | 'post', order: Order, name: string): Promise<void> {
     const { trial } = this;
     const { calls, driver, money } = trial;
@@ -180,9 +181,13 @@ export class HistoryRun {
     if (charge === undefined && !isUsual) driver.history.add({ type: 'may lack funds', order, at: hook });
     const mustBeDefinite = isUsual || hook === 'post';
     const delays = isCovered ? RETRY_DELAYS_MS : RETRY_DELAYS_MS.slice(0, 2);
-    const outcome = mustBeDefinite
-      ? await calls.untilDefinite(hook, order)
-      : (await retryUntil(() => calls.once(hook, order), hasDefiniteOutcome, delays)).outcome;
+    const called = mustBeDefinite
+      ? undefined
+      : await retryUntil(() => calls.once(hook, order), hasDefiniteOutcome, delays);
+    const isAnswered =
+      called !== undefined &&
+      (hasDefiniteOutcome(called) || !isCovered || !(await isAcceptedOnNewAccount(order, driver)));
+    const outcome = isAnswered ? called.outcome : await calls.untilDefinite(hook, order);
     if (outcome === 'done') return;
     if (isCovered) this.missedOrders.add(name);
     if (outcome !== 'refused') await endOrder(trial, order, 'release');
@@ -197,10 +202,7 @@ export class HistoryRun {
         ? overflow
         : undefined;
     await trial.verdict.blaming(suspect, () => endOrder(trial, order, 'post'));
-    /** Hooks that refuse the post of an expired hold may keep its funds until a release, after which the balance is certain again. */
-    if (order.phase === 'posted') return;
-    await trial.driver.untilDone('release', order);
-    await trial.money.compareAfterCalls();
+    if (order.phase !== 'posted') await releaseAfterRefusedPost(trial, order);
   }
 
   private async lookUp(order: Order, atOnce: number): Promise<void> {
@@ -212,14 +214,17 @@ export class HistoryRun {
     if (!responses.some(hasDefiniteOutcome)) await trial.calls.untilDefinite('lookUp', order);
   }
 
-  private async refund(order: Order): Promise<void> {
+  private async refund(order: Order, name: string): Promise<void> {
     const { trial } = this;
     const { canReverse, ages, history } = trial.driver;
     if (!canReverse || order.phase !== 'posted' || isRefunded(trial, order) || ages.mayBeForgotten(order)) return;
     if (history.state.lagMs !== undefined) await untilMoneyMoved(trial, order);
     const refund = reversalOf(trial, order);
     if (this.isReplay) history.add({ type: 'renamed', order: refund, name: `${order.name}-refund` });
+    /** A service may refund only recent payments. */
+    if (ages.msSinceEnd(order) > USUAL_HOLD_MS) history.add({ type: 'may lack funds', order: refund, at: 'post' });
     await endOrder(trial, refund, 'post');
+    if (refund.phase !== 'posted') this.missedOrders.add(name);
   }
 
   private async topUp(name: string): Promise<void> {

@@ -76,7 +76,7 @@ async function auditUnpaid(trial: HooksTrial, order: Order): Promise<void> {
 
 export async function audit(trial: HooksTrial, order: Order): Promise<void> {
   if (order.phase === 'posted') return auditPayment(trial, order);
-  if (!trial.canReserve || order.phase === 'posting') return;
+  if (!trial.canReserve || order.phase === 'posting' || order.phase === 'releasing') return;
   if (order.phase !== 'held') return auditUnpaid(trial, order);
   await trial.calls.untilDefinite('lookUp', order);
   await trial.calls.once('reserve', order);

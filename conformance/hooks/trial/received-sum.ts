@@ -20,6 +20,8 @@ interface Moved {
   readonly refunded: number;
 }
 
+const MOST_FURTHER_DAYS = 10;
+
 const NOTHING_MOVED: Moved = { paid: 0, refunded: 0 };
 
 export class ReceivedSum {
@@ -33,6 +35,7 @@ export class ReceivedSum {
   private movedWhenRight: Moved = NOTHING_MOVED;
   /** The last read lies `between` the sum when it was last right and what the payments and refunds since can make of it, or beyond that. */
   private lastRead: 'below' | 'between' | 'above' = 'between';
+  private furtherDays = 0;
   private readonly driver: HooksDriver;
   /** A control run has none, since it waits for no job. */
   private readonly jobs: BackgroundJobs | undefined;
@@ -100,15 +103,28 @@ export class ReceivedSum {
     if (mayBeUnderWay && jobs.couldMoveAllClocks) jobs.rerunIfNoClock(first);
     this.isPostponed = mayBeUnderWay && !isLast;
     if (this.isPostponed) return 'later';
-    const isRight = async (): Promise<boolean> => (await this.difference()) === undefined;
-    const hasHadItsDay = mayBeUnderWay && (await jobs.awaitRetry(isRight));
-    const difference = mayBeUnderWay ? await this.difference() : first;
+    const { difference, hasHadItsDay } = mayBeUnderWay
+      ? await this.awaitJob(jobs, first)
+      : { difference: first, hasHadItsDay: false };
     if (difference !== first) this.noteLateJob(jobs);
     if (difference === undefined) return 'right';
     const isSettled = !mayBeUnderWay || hasHadItsDay || (this.movedWhenRight.paid > 0 && !jobs.areKnown);
     const warning = this.warningInPlaceOf(difference, isSettled);
     if (warning !== undefined) this.stop();
     return warning === undefined ? { violation: difference } : { warning };
+  }
+
+  /** A job may book only so many payments in one run. So it gets a further day for as long as the sum grows towards what is due. */
+  private async awaitJob(
+    jobs: BackgroundJobs,
+    before: string,
+  ): Promise<{ readonly difference: string | undefined; readonly hasHadItsDay: boolean }> {
+    const hasHadItsDay = await jobs.awaitRetry(async () => (await this.difference()) === undefined);
+    const difference = await this.difference();
+    const isCatchingUp = difference !== undefined && difference !== before && this.lastRead === 'between';
+    return isCatchingUp && hasHadItsDay && ++this.furtherDays <= MOST_FURTHER_DAYS
+      ? this.awaitJob(jobs, difference)
+      : { difference, hasHadItsDay };
   }
 
   /** Returns a warning if right hooks could have this wrong sum. */

@@ -85,7 +85,7 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, fix?: string])[]
 /** The payer's three sums are right. A job may have done the harm, so only the last headline names a hook. */
 const HARMS_OF_OTHER_BOOKS = {
   always: 'the books break the invariant `always`',
-  received: 'the payees have not received what was paid',
+  received: 'the payees have received another sum than was paid',
   parts: 'the hook {hook} gives money back to another part of the balance',
 };
 

@@ -12,6 +12,7 @@ interface Hold {
   madeAt: number;
   endsAt: number;
   isSettled?: boolean;
+  wasPosted?: boolean;
 }
 
 const newBooks = () => ({
@@ -62,8 +63,10 @@ export function bankWith(...traits: string[]) {
       }
     }
     function everyNight() {
+      let settled = 0;
       for (const hold of holds.values()) {
         if (hold.isSettled || (!isPayment(hold) && hold.state !== 'refund')) continue;
+        if (has('settles a hundred payments each night') && ++settled > 100) return;
         hold.isSettled = true;
         if (has('the settlement skips large payments') && hold.amount > 100_000) continue;
         books.received +=
@@ -82,6 +85,8 @@ export function bankWith(...traits: string[]) {
         const [account, amount] = [String(act.account), Number(act.amount)];
         const known = holds.get(key);
         if (known !== undefined) return known.state === 'held' || isPayment(known) ? 'done' : 'refused';
+        const hasExpiredHold = sumOf(dataDir, account, ({ state }) => state === 'expired') > 0;
+        if (has('reserve throws beside an expired hold') && hasExpiredHold) throw new Error('no such column');
         const wallet = walletOf(account);
         const isOverLimit =
           (has('a daily limit') || has('post counts its hold twice')) && spentToday(account) + amount > 600_000;
@@ -107,6 +112,7 @@ export function bankWith(...traits: string[]) {
         const hold = holds.get(key);
         if (hold?.state === 'refunded' && has('a late post pays a refunded order'))
           walletOf(hold.account).cash -= hold.amount;
+        if (hold !== undefined) hold.wasPosted = true;
         if (hold?.state !== 'held') return hold !== undefined && isPayment(hold) ? 'done' : 'refused';
         if (has('post counts its hold twice') && spentToday(hold.account) + hold.amount > 600_000) return 'refused';
         hold.state = 'paid';
@@ -125,6 +131,7 @@ export function bankWith(...traits: string[]) {
           madeAt: Date.now(),
           endsAt: 0,
         });
+        if (has('release asserts that no post has come') && hold.wasPosted) throw new Error('the kit never does that');
         if (hold.state === 'held')
           giveBack(hold, 'released', has('a release turns bonus into cash') ? 0 : hold.fromBonus);
         return 'done';
@@ -134,6 +141,7 @@ export function bankWith(...traits: string[]) {
         const payment = holds.get(parentKey);
         if (holds.has(key)) return 'done';
         if (payment?.state !== 'paid') return 'refused';
+        if (has('refunds only for a day') && payment.madeAt < Date.now() - DAY) return 'refused';
         holds.set(key, { ...payment, state: 'refund', isSettled: false });
         giveBack(payment, 'refunded');
         if (!settlesLate && !has('a refund is not taken from the payee')) books.received -= payment.amount;

@@ -68,6 +68,17 @@ test('a bank that deletes old records gets only the warning, with the age', KNOW
   expect(result.oddities).toEqual([expect.stringMatching(/not known 3\d days/)]);
 });
 
+test('a bank may rely on the calls of the kit, and refuse a late refund', KNOWN, async () => {
+  const traits = ['release asserts that no post has come', 'refunds only for a day'];
+  const { exitCode, text } = await tested(traits, { cases: ['hooks-time'] });
+  expect(exitCode, text).toBe(0);
+});
+
+test('an error that only the state of an account explains is no limit', KNOWN, async () => {
+  const { result, text } = await tested(['reserve throws beside an expired hold'], { cases: ['hooks-time'] });
+  expect(blamedIn(result), text).toEqual(['reserve hooks/throws']);
+});
+
 test('money that an old payment gives back is no forgotten key', KNOWN, async () => {
   const options = { cases: ['hooks-time'], acceptWarnings: ['forgets-keys'] };
   const { exitCode, result, text } = await tested(['a clean-up gives old payments back'], options);
@@ -89,6 +100,11 @@ test(
     expect(result.cases[1]?.failed[0]?.saw).toMatch(/^Once the jobs had run, `ledger.received` has grown by [1-9]/);
   },
 );
+
+test('a settlement that books only a page each night gets further nights', KNOWN, async () => {
+  const { exitCode, text } = await tested(['settles a hundred payments each night'], { cases: ['hooks-many-orders'] });
+  expect(exitCode, text).toBe(0);
+});
 
 test('a nightly settlement gets its day, and fails if it books too little', KNOWN, async () => {
   const cases = ['hooks-plain', 'hooks-overtaking', 'hooks-time'];
