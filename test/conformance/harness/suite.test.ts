@@ -11,7 +11,7 @@ test('a resumed run starts no lanes for the cases that are in its journal', asyn
   let experiments = 0;
   const role = defineRole({
     ...TOY,
-    cases: Array.from({ length: 9 }, (_, index) => ({ id: `case-${index}`, title: '', clauses: ['RULE'], hint: '' })),
+    cases: Array.from({ length: 10 }, (_, index) => ({ id: `case-${index}`, title: '', clauses: ['RULE'], hint: '' })),
     open: (options) => new EmptyTrial(options),
     run: async (_, trial) => trial.check({ clause: 'RULE', ok: true, saw: 'one effect' }),
     async lanesOf() {
@@ -25,7 +25,7 @@ test('a resumed run starts no lanes for the cases that are in its journal', asyn
   await run();
   records.delete('case case-7');
   const { cases } = await run();
-  expect([experiments, cases.filter(({ verdict }) => verdict.verdict === 'passed').length]).toEqual([1, 9]);
+  expect([experiments, cases.filter(({ verdict }) => verdict.verdict === 'passed').length]).toEqual([1, 10]);
 });
 
 test.each([
@@ -33,7 +33,7 @@ test.each([
   ['without lanes', 0, 'case-1'],
 ])('a long case begins first only in lanes, and the results keep their order (%s)', async (_, laneCount, second) => {
   const target = inProcessTarget('a target', async () => ({ handle: async () => ({}) }));
-  const ids = Array.from({ length: 9 }, (_, index) => `case-${index}`);
+  const ids = Array.from({ length: 10 }, (_, index) => `case-${index}`);
   const role = defineRole({
     ...TOY,
     cases: ids.map((id) => ({

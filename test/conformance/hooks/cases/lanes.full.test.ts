@@ -21,6 +21,7 @@ const CASES = [
   'lookup-statements',
   'repeats',
   'restarts',
+  'side-by-side',
   'alike',
   'release-of-one',
   'second-attempt',
@@ -106,6 +107,7 @@ test('a ledger that keeps its first client gets one lane', async () => {
 const SHORT = [
   'plain',
   'repeats',
+  'side-by-side',
   'alike',
   'release-of-one',
   'second-attempt',
@@ -162,7 +164,7 @@ test('a `setup` that is a function runs once, and the lanes of each suite get th
   expect(urls).toHaveLength(1);
 });
 
-test.each(['balance', 'deposit'] as const)(
+test.each(['balance', 'deposit', 'received'] as const)(
   'a ledger whose %s uses the URL that its `setup` has kept gets one lane',
   async (name) => {
     let keptUrl = '';
@@ -174,6 +176,7 @@ test.each(['balance', 'deposit'] as const)(
         (await query(keptUrl, `select free, held, paid from accounts where name = '${account}'`))[0],
       deposit: ({ account, amount }) =>
         query(keptUrl, `update accounts set free = free + ${amount} where name = '${account}'`),
+      received: async () => (await query(keptUrl, 'select sum(paid) from accounts'))[0].sum,
     };
     const ledger = { ...ledgerBy(connect), [name]: atKeptUrl[name] };
     const { verdicts, lanes, text } = await tested({ ...IN_SHORT, ledger, database: { kind: 'postgres', setup } });
