@@ -13,9 +13,10 @@ import { isWithoutInterruption } from '../record/circumstances.ts';
 import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
 import type { CallRecord } from '../record/facts.ts';
 import { isStatement, type ReportStep } from '../record/report-step.ts';
+import { eventsShowing } from '../record/shown-events.ts';
 import { markedLineOf, type TracedLine, type TracedRepeat, tracedSourcesOf } from '../record/sources.ts';
 import { type StepList, stepListOf } from '../record/step-list.ts';
-import { type TraceEvent, traceSince } from '../record/trace.ts';
+import { orderOfEvent, type TraceEvent, traceOf, traceSince } from '../record/trace.ts';
 import { mayPauseInService } from '../trial/first-run-setup.ts';
 import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
@@ -92,6 +93,22 @@ interface Repeat {
   readonly hasAttemptPassed: boolean;
 }
 
+/**
+ * A broken invariant stays broken, so no repeat can break it again. This returns the violation with the trace of the repeat, whose order has the same name or
+ * else comes first. The replay of a history has other orders than the failure.
+ */
+function inTraceOfRepeat(trial: HooksTrial, { violation, order: failed }: HookFailure): HookCounterexample | undefined {
+  if (violation.books !== 'always' || trial.openHistory !== undefined || failed === undefined) return undefined;
+  trial.driver.fixture.collectStatements();
+  const trace = traceOf(trial.driver.history);
+  const orders = trace.events.flatMap((event) => orderOfEvent(event) ?? []);
+  const order = orders.find(({ name }) => name === failed.name) ?? orders[0];
+  if (order === undefined) return undefined;
+  const seen = violation.saw.replaceAll(`(${failed.name})`, `(${order.name})`).replace(/\.?$/, '.');
+  const saw = `${seen} The steps are those of a repeat, so their values may differ.`;
+  return { violation: { ...violation, saw }, order, trace, events: eventsShowing(trace, violation.hook, undefined) };
+}
+
 async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<Repeat> {
   const { driver } = trial;
   const { fixture, history } = driver;
@@ -99,6 +116,7 @@ async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<Re
   /** The service gets relays to its stores only now, so the repeat can show statements even if no process is traced. */
   const relaysAnew = mayTraceService(trial) && fixture.storesOfService.length === 0;
   let hasAttemptEnded = false;
+  let ofInvariant: HookCounterexample | undefined;
   const { counterexamples } = await trial.controlRun(async () => {
     const log = await fixture.traceSourceLines({ alsoOfService: mayTraceService(trial) });
     if (failure.circumstances.needs !== undefined) await fixture.serviceControl.startAllReplicas();
@@ -108,11 +126,12 @@ async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<Re
     const wasInterrupted = await (attemptOf(trial, failure)?.() ?? repeatCalls(trial, failure));
     await trial.money.compareAll();
     hasAttemptEnded = wasInterrupted === true;
+    ofInvariant = inTraceOfRepeat(trial, failure);
   });
   /** The next cases may need the funds of these holds. */
   for (const order of history.orders.slice(ordersBefore).filter(({ phase }) => phase === 'held'))
     await driver.call('release', order).catch(() => {});
-  const [again] = counterexamples;
+  const [again = ofInvariant] = counterexamples;
   return { again, hasAttemptPassed: hasAttemptEnded && again === undefined };
 }
 

@@ -108,17 +108,23 @@ function differenceFromControl(
   return likeliestChange(tooMany, statements) ?? missing[0];
 }
 
+/** A right balance says nothing about the other books. And while a hold has expired, several balances are right, of which a wrong sweep may leave one. */
+function lastTimeSurelyRight({ violation, trace, order }: HookCounterexample): number {
+  const lastCall = trace.events.findLast(({ type }) => type === 'call');
+  const lastWait = trace.events.findLast((event) => event.type === 'note' && event.kind === 'timer');
+  const doubts = [violation.books === undefined ? undefined : lastCall, order?.mayHaveExpired ? lastWait : undefined];
+  return Math.min(trace.wasRightAt, ...doubts.map((event) => event?.at ?? Infinity));
+}
+
 /** Returns the step that has most probably made the books wrong, among those since they were last right. A probe (a post of a released key) never counts. */
 function stepThatHasChangedBooks(steps: readonly ReportStep[], found: HookCounterexample): ReportStep | undefined {
-  const { violation, trace } = found;
+  const { violation } = found;
+  const since = lastTimeSurelyRight(found);
   const suspects = steps.filter((step) => {
     const called = callOfStep(step);
     const mayHaveDoneIt = violation.code !== 'hooks/hold-ends-early' || mayHaveEndedHold(step);
     return (
-      step.at > trace.wasRightAt &&
-      mayConcernAccount(step, found) &&
-      !(called && isPostOfReleasedKey(called)) &&
-      mayHaveDoneIt
+      step.at > since && mayConcernAccount(step, found) && !(called && isPostOfReleasedKey(called)) && mayHaveDoneIt
     );
   });
   const statements = suspects.filter(isStatement);

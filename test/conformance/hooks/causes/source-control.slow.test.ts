@@ -39,6 +39,20 @@ test('hooks on node:sqlite show their statements, and the line that has given th
     );
   }));
 
+test('a broken invariant shows the statements of a repeat, and says so', () =>
+  inFolder(async (folder) => {
+    const file = join(folder, 'hooks.ts');
+    writeFileSync(file, STARTER);
+    const { DatabaseSync } = process.getBuiltinModule('node:sqlite');
+    function hasNoHold({ dataDir }: { dataDir: string }) {
+      using db = new DatabaseSync(join(dataDir, 'ledger.db'), { timeout: 5_000 });
+      return db.prepare("SELECT 1 FROM holds WHERE state = 'held'").get() === undefined;
+    }
+    const run = await runConformance('hooks', `hooks:module:${file}`, { always: hasNoHold, cases: ['hooks-plain'] });
+    expect(quotedLineOf(run)).toContain('UPDATE accounts');
+    expect(run.result.cases[0]?.failed[0]?.saw).toContain('The steps are those of a repeat');
+  }));
+
 test('a failure that its attempt does not bring about again has no cause', async () => {
   let opened = 0;
   const open: Ledger['open'] = (fields) => ledger.open({ ...fields, funds: fields.funds + Number(++opened === 8) });

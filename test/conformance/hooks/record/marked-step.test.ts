@@ -56,6 +56,18 @@ test('without a control run, the write to the balance is marked, and not the out
   expect(script.report(WRONG_BALANCE, order)).toContainEqual(expect.stringMatching(/^> background {2}UPDATE accounts/));
 });
 
+test('a sweep is marked, although the balance after it was one of those that an expired hold allows', () => {
+  const script = new Script();
+  const order = script.order();
+  script.call('reserve', order)('done');
+  script.history.add({ type: 'note', kind: 'timer', text: 'a day passes', about: undefined });
+  script.sql('job', DEBIT, { parameters: [ACCOUNT] });
+  script.history.add({ type: 'hold is over', order });
+  script.history.add({ type: 'balance right', order });
+  script.call('release', order)('done');
+  expect(script.report(WRONG_BALANCE, order)).toContainEqual(expect.stringMatching(/^> background {2}UPDATE accounts/));
+});
+
 test('the statements of a top-up are named so, although a call for the account is open', () => {
   const script = new Script();
   const order = script.order();
