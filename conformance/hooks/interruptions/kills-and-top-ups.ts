@@ -3,7 +3,7 @@
  * which the user's `ledger.deposit` adds funds to the account. Each of them ends the pause. `within(promise, ms)` waits for at most `ms`.
  */
 
-import { preciseTime, letArrivedIoBeRead, within } from '../../io/clock.ts';
+import { letArrivedIoBeRead, preciseTime, within } from '../../io/clock.ts';
 import type { TestAccount } from '../money/accounts.ts';
 import type { TopUps } from '../money/top-ups.ts';
 import type { Pause } from '../pause-points/pause-points.ts';

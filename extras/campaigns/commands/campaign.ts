@@ -1,8 +1,8 @@
 /** `finality campaign`: one campaign over several machines that share a PostgreSQL database. The queue's code is loaded only here. */
 import { Command } from 'commander';
-import type { DatabaseChoice } from '../library/database.ts';
 import { withPlanOptions } from '../../../bin/options/campaign-plan.ts';
 import { explicitOptions, withReportOptions, withWorkersOption } from '../../../bin/options/shared-options.ts';
+import type { DatabaseChoice } from '../library/database.ts';
 import type { CollectOptions } from './campaign/collect.ts';
 import type { EnqueueOptions } from './campaign/enqueue.ts';
 import type { WorkOptions } from './campaign/work.ts';

@@ -16,17 +16,17 @@ import {
   UnitDigestChain,
   unitLine,
 } from '../../../reports/index.ts';
-import { blockKey, blockValue } from '../../../sims/run/campaign/block-journal.ts';
-import type { BlockResult } from '../../../sims/run/campaign/block-result.ts';
-import { type Block, blocksOf } from '../../../sims/run/campaign/parts.ts';
-import type { ReadPlan, StoredPlan } from '../../../sims/run/campaign/stored-plan.ts';
-import type { DraftForThread, System } from '../../../sims/system.ts';
 import { EXIT } from '../../../runs/exit-code.ts';
 import { systemFrom } from '../../../runs/inputs/recorded-system.ts';
 import { systemNamed, systemOf } from '../../../runs/kinds/engines.ts';
 import { canMergeShardsOfRelease, readPlanOf } from '../../../runs/store/migrations/campaign-shards.ts';
 import { runInText } from '../../../runs/store/run-file.ts';
 import { VERSION } from '../../../runs/version.ts';
+import { blockKey, blockValue } from '../../../sims/run/campaign/block-journal.ts';
+import type { BlockResult } from '../../../sims/run/campaign/block-result.ts';
+import { type Block, blocksOf } from '../../../sims/run/campaign/parts.ts';
+import type { ReadPlan, StoredPlan } from '../../../sims/run/campaign/stored-plan.ts';
+import type { DraftForThread, System } from '../../../sims/system.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';
 import { QUEUE_SCHEMA } from './tables.ts';
 

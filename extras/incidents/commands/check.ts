@@ -4,10 +4,6 @@
  */
 
 import { Command, Option } from 'commander';
-import { SWITCHES } from '../../../model/composite/switches.ts';
-import { type CheckOptions, check } from '../library/check.ts';
-import { usageError } from '../../../runs/input-error.ts';
-import { refuseOptionsWithoutEffect } from '../../../runs/library/given.ts';
 import {
   type ReportingOptions,
   setParameterOption,
@@ -15,6 +11,10 @@ import {
   withWarningOptions,
 } from '../../../bin/options/shared-options.ts';
 import { commandLineRunOptions, printOutcome } from '../../../bin/output/conclude.ts';
+import { SWITCHES } from '../../../model/composite/switches.ts';
+import { usageError } from '../../../runs/input-error.ts';
+import { refuseOptionsWithoutEffect } from '../../../runs/library/given.ts';
+import { type CheckOptions, check } from '../library/check.ts';
 
 export function checkCommand(): Command {
   const command = new Command('check')

@@ -4,19 +4,19 @@
  */
 import { resolve } from 'node:path';
 import { Command } from 'commander';
+import { print, printToStderr, terminalColours } from '../../../bin/output/terminal.ts';
 import { workflowRulesOf } from '../../../extras/incidents/recovery/workflow-rules.ts';
 import { recoveryPage } from '../../../extras/incidents/reports/html/page.ts';
 import { recoveryJson } from '../../../extras/incidents/reports/json.ts';
 import { recoveryText } from '../../../extras/incidents/reports/text.ts';
 import type { Recovery } from '../../../properties/results/recovery.ts';
 import { exitCodeAfterFailedWrite, exitCodeOfRecovery } from '../../../runs/exit-code.ts';
-import { recoveryOfFiles } from '../library/journals.ts';
 import { writeAtomically } from '../../../runs/files.ts';
 import { InputError, problemsText, usageError } from '../../../runs/input-error.ts';
 import { durationFrom, workflowDocumentFrom } from '../../../runs/inputs/documents.ts';
 import { pageAssets } from '../../../runs/page-assets.ts';
 import { refuseOverwritingOtherFiles } from '../../../runs/store/results.ts';
-import { print, printToStderr, terminalColours } from '../../../bin/output/terminal.ts';
+import { recoveryOfFiles } from '../library/journals.ts';
 
 interface SagaOptions {
   readonly workflow?: readonly string[];

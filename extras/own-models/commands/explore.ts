@@ -4,18 +4,6 @@
  * those that were possible. `origin` is the sentence that introduces a failure on the page.
  */
 
-import { protocolExplorable } from '../protocol/explorable.ts';
-import { ProtocolSystem } from '../protocol/system.ts';
-import { loadUserSystem } from '../library/own-system.ts';
-import { integerFrom } from '../../../runs/inputs/documents.ts';
-import { isUserModelFile } from '../../../runs/inputs/drafts/draft-file.ts';
-import { refuseOptionsWithoutEffect } from '../../../runs/library/given.ts';
-import { GenericExplorer } from '../../../sims/generic/explorer.ts';
-import { followedRun } from '../../../sims/generic/followed-run.ts';
-import { walkAgain as retakeSavedSteps } from '../../../sims/generic/replayed-walk.ts';
-import type { GenericScenario } from '../../../sims/generic/scenario.ts';
-import { GenericSystem } from '../../../sims/generic/system.ts';
-import type { SavedRunFailure } from '../../../sims/run/failures/failure.ts';
 import { type Exploration, specialisedExploration } from '../../../bin/commands/explore/exploration.ts';
 import {
   introductionOfSavedPath,
@@ -25,6 +13,18 @@ import {
 } from '../../../bin/commands/explore/failure-origin.ts';
 import { SEARCH_STEP_BUDGETS } from '../../../bin/commands/explore/nearest-violation.ts';
 import type { ExploreAdapter } from '../../../bin/commands/kind-adapter.ts';
+import { integerFrom } from '../../../runs/inputs/documents.ts';
+import { isUserModelFile } from '../../../runs/inputs/drafts/draft-file.ts';
+import { refuseOptionsWithoutEffect } from '../../../runs/library/given.ts';
+import { GenericExplorer } from '../../../sims/generic/explorer.ts';
+import { followedRun } from '../../../sims/generic/followed-run.ts';
+import { walkAgain as retakeSavedSteps } from '../../../sims/generic/replayed-walk.ts';
+import type { GenericScenario } from '../../../sims/generic/scenario.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
+import type { SavedRunFailure } from '../../../sims/run/failures/failure.ts';
+import { loadUserSystem } from '../library/own-system.ts';
+import { protocolExplorable } from '../protocol/explorable.ts';
+import { ProtocolSystem } from '../protocol/system.ts';
 
 const OWN_OPTIONS = ['children', 'port', 'json'];
 

@@ -4,25 +4,15 @@
  * notices a weakened test.
  */
 
-import { ProtocolSystem } from '../protocol/system.ts';
+import { withProgressAndInterrupt } from '../../../bin/output/attended.ts';
+import { type CommandOutputOptions, storeAndPrintReport } from '../../../bin/output/conclude.ts';
+import { printToStderr, terminalColours } from '../../../bin/output/terminal.ts';
 import { OMIT_PREFIX } from '../../../model/machine/omissions.ts';
 import { systemPieces } from '../../../model/system/compiler/pieces.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import type { TestForm } from '../../../properties/results/test-form.ts';
 import { mutationMatrixText } from '../../../reports/index.ts';
 import { classified, type PlanOf } from '../../../reports/policy/plan-members.ts';
-import {
-  genericSystemOf,
-  loadUserModel,
-  protocolWithOmissionsFrom,
-} from '../library/own-system.ts';
-import {
-  judgingOmissions,
-  type Mutants,
-  protocolMutants,
-  systemMutants,
-} from '../library/protocol-pieces.ts';
-import { normalFormOfSystem } from '../library/system-form.ts';
 import { filesOfOptions } from '../../../runs/fingerprints/asked-files.ts';
 import { orThrow, usageError } from '../../../runs/input-error.ts';
 import { integerFrom } from '../../../runs/inputs/documents.ts';
@@ -31,9 +21,10 @@ import { runGeneratorWithProgress } from '../../../runs/library/work.ts';
 import { OpenRun, type RunPlace } from '../../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../../runs/store/results.ts';
 import { headerOf } from '../../../runs/store/run-header.ts';
-import { withProgressAndInterrupt } from '../../../bin/output/attended.ts';
-import { type CommandOutputOptions, storeAndPrintReport } from '../../../bin/output/conclude.ts';
-import { printToStderr, terminalColours } from '../../../bin/output/terminal.ts';
+import { genericSystemOf, loadUserModel, protocolWithOmissionsFrom } from '../library/own-system.ts';
+import { judgingOmissions, type Mutants, protocolMutants, systemMutants } from '../library/protocol-pieces.ts';
+import { normalFormOfSystem } from '../library/system-form.ts';
+import { ProtocolSystem } from '../protocol/system.ts';
 
 /**
  * Returns the exit code, or undefined if the file is no such model. `isPatient` is true if the user has given `--max-states`, and each mutant may then use

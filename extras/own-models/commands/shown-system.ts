@@ -4,16 +4,12 @@
  * events. Its `claims` are its properties, `within` bounds its states, and `own.more` has the suffixes of its name, such as `+omit=PIECE`.
  */
 
+import type { ShownModel } from '../../../bin/commands/kind-adapter.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
 import { machineDefinition, machineDot, machineMermaid } from '../../../model/system/drawing.ts';
 import { tableText } from '../../../reports/index.ts';
-import {
-  type BuiltModel,
-  buildModelWithOmissions,
-  systemDefinitionIn,
-} from '../library/own-system.ts';
 import { orThrow } from '../../../runs/input-error.ts';
-import type { ShownModel } from '../../../bin/commands/kind-adapter.ts';
+import { type BuiltModel, buildModelWithOmissions, systemDefinitionIn } from '../library/own-system.ts';
 
 export function describeOwnSystem(name: string): ShownModel | undefined {
   const own = systemDefinitionIn(name);

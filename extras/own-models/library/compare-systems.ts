@@ -6,7 +6,6 @@
 import type { ComparisonResult } from '../../../properties/results/result.ts';
 import { comparisonText, flagsAsOptionsField, type TextColours } from '../../../reports/index.ts';
 import { withRemarkLines } from '../../../reports/text/comparison.ts';
-import type { GenericSystem } from '../../../sims/generic/system.ts';
 import { failureFilesIn } from '../../../runs/authors/comparison/failure-files.ts';
 import type { Pair } from '../../../runs/authors/comparison/options.ts';
 import { filesOfOptions } from '../../../runs/fingerprints/asked-files.ts';
@@ -15,11 +14,16 @@ import { isUserModelFile } from '../../../runs/inputs/drafts/draft-file.ts';
 import type { CompareOptions, Comparison } from '../../../runs/library/compare-options.ts';
 import { refuseOptionsWithoutEffect, refuseVectors } from '../../../runs/library/given.ts';
 import { finishRunAndReport, openRun } from '../../../runs/library/outcome.ts';
-import { headerWithWarningRules, resultWithWarningRules, warningRulesFrom } from '../../../runs/library/warning-rules.ts';
+import {
+  headerWithWarningRules,
+  resultWithWarningRules,
+  warningRulesFrom,
+} from '../../../runs/library/warning-rules.ts';
 import { runWithProgressAndAbort } from '../../../runs/library/work.ts';
 import { notice } from '../../../runs/notices.ts';
 import { saveFailures } from '../../../runs/store/results.ts';
 import { headerOf } from '../../../runs/store/run-header.ts';
+import type { GenericSystem } from '../../../sims/generic/system.ts';
 import { comparisonOfSystems } from './compared-systems.ts';
 import { genericSystemOf, loadUserModel, systemDefinitionIn } from './own-system.ts';
 import { normalFormOfSystem } from './system-form.ts';

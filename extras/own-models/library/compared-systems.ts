@@ -12,13 +12,13 @@ import type {
   ComparisonResult,
   VerificationResult,
 } from '../../../properties/results/result.ts';
-import type { GenericSystem } from '../../../sims/generic/system.ts';
-import { type GenericVerificationOptions, verifyingGeneric } from '../../../sims/generic/verification.ts';
 import { changeOfVerdict } from '../../../runs/authors/comparison/difference.ts';
 import { boundsText, counterexampleOnBoth } from '../../../runs/authors/comparison/generic/counterexamples.ts';
 import type { Pair } from '../../../runs/authors/comparison/options.ts';
 import type { StopAndProgressCallbacks } from '../../../runs/authors/judge/plan.ts';
 import { verifyWithEnginePlan } from '../../../runs/authors/verification/one-engine.ts';
+import type { GenericSystem } from '../../../sims/generic/system.ts';
+import { type GenericVerificationOptions, verifyingGeneric } from '../../../sims/generic/verification.ts';
 
 /** Returns undefined after an interruption. */
 export async function comparisonOfSystems(

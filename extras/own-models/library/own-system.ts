@@ -15,13 +15,13 @@ import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import type { Model } from '../../../model/system/model.ts';
 import { settingsOf } from '../../../model/system/parameters.ts';
-import { GenericSystem } from '../../../sims/generic/system.ts';
 import { isDocumentName, readBytes } from '../../../runs/files.ts';
 import { orThrow, usageError } from '../../../runs/input-error.ts';
 import { fileOfDraft, isDraftFile } from '../../../runs/inputs/drafts/draft-file.ts';
 import { definitionWithDigest, type LoadedDefinition } from '../../../runs/inputs/drafts/in-process.ts';
 import { definitionWithParameters, isParameterSuffix } from '../../../runs/inputs/settings.ts';
 import { refuseUnsupportedXStateVersion } from '../../../runs/inputs/xstate-version.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
 import { loadUserModelFile, protocolFromValue } from './own-file.ts';
 
 /** A system's definition, as read from its file. */

@@ -19,11 +19,11 @@ import { dataText } from '../../../model/system/data.ts';
 import { GrowsWithoutEnd } from '../../../model/system/model.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
 import type { VerificationResult } from '../../../properties/results/result.ts';
+import { matrixOf, matrixRowWithDefaults, type RowOutcome } from '../../../runs/authors/mutations/matrix-rows.ts';
 import type { GenericSystem } from '../../../sims/generic/system.ts';
 import { type GenericVerificationOptions, verifyingGeneric } from '../../../sims/generic/verification.ts';
 import { type InterruptibleWork, withReportsConverted } from '../../../sims/model-checker/slices.ts';
 import type { VerificationOutput } from '../../../sims/model-checker/verification-result.ts';
-import { matrixOf, matrixRowWithDefaults, type RowOutcome } from '../../../runs/authors/mutations/matrix-rows.ts';
 
 /**
  * The result of searching the complete model or a mutant. `reactionsText` describes all reactions of the parties, since equal counts alone do not show equal

@@ -11,16 +11,6 @@ import { MOST_PARTICIPANTS, ProtocolSystem } from '../../../extras/own-models/pr
 import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
 import type { Parsed } from '../../../model/input.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
-import { NO_DEADLOCK } from '../../../sims/generic/no-deadlock.ts';
-import { GenericSystem } from '../../../sims/generic/system.ts';
-import { verifyingGeneric } from '../../../sims/generic/verification.ts';
-import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import {
-  allHold,
-  type SearchSizeLimits,
-  type VerificationOutput,
-} from '../../../sims/model-checker/verification-result.ts';
-import type { System } from '../../../sims/system.ts';
 import { verifyWithEnginePlan } from '../../../runs/authors/verification/one-engine.ts';
 import { usageError } from '../../../runs/input-error.ts';
 import { integerFrom } from '../../../runs/inputs/documents.ts';
@@ -39,6 +29,16 @@ import {
 import { type ResolvedInputs, refuseOptionsWithoutEffect } from '../../../runs/library/given.ts';
 import { OPTIONS_ONLY_FOR_COMPOSITES, type ProveOptions, refuseProof } from '../../../runs/library/prove-options.ts';
 import { refuseVerifyOptionsExcept, SYSTEM_RUNS, type VerifySettings } from '../../../runs/library/verify-options.ts';
+import { NO_DEADLOCK } from '../../../sims/generic/no-deadlock.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
+import { verifyingGeneric } from '../../../sims/generic/verification.ts';
+import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
+import {
+  allHold,
+  type SearchSizeLimits,
+  type VerificationOutput,
+} from '../../../sims/model-checker/verification-result.ts';
+import type { System } from '../../../sims/system.ts';
 import { ownComparison } from './compare-systems.ts';
 import { loadUserModel, loadUserSystem } from './own-system.ts';
 import { normalFormOfSystem } from './system-form.ts';

@@ -6,9 +6,14 @@
 import type { ClosedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import type { TestForm } from '../../../properties/results/test-form.ts';
-import { GenericSystem } from '../../../sims/generic/system.ts';
-import { digestsByName, LEFT_OUT, normalFormOfDefinition, withoutReadsOthers } from '../../../runs/fingerprints/system-form.ts';
+import {
+  digestsByName,
+  LEFT_OUT,
+  normalFormOfDefinition,
+  withoutReadsOthers,
+} from '../../../runs/fingerprints/system-form.ts';
 import { normalFormOf } from '../../../runs/fingerprints/test-form.ts';
+import { GenericSystem } from '../../../sims/generic/system.ts';
 
 function formOfProtocol(protocol: ClosedProtocol): TestForm {
   const [events, mishaps] = [protocol.events, protocol.mishaps].map((all) =>

@@ -1,9 +1,9 @@
 /** `finality sidecar HOOKS`: runs a sink around a vendor's hooks until it is told to stop. */
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { EXIT } from '../../../runs/exit.ts';
+import { usageError } from '../../../runs/input-error.ts';
 import type { Report } from '../library/sidecar/server.ts';
 import { type SidecarOptions, startSidecar } from '../library/sidecar/sidecar.ts';
-import { usageError } from '../../../runs/input-error.ts';
 
 const between = (least: number, most: number) => (text: string) => {
   if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);

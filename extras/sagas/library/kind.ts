@@ -9,13 +9,13 @@ import type { SagaMutation } from '../../../extras/sagas/model/mutations.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import { ALLOWED_NAMES } from '../../../extras/sagas/system/bounds.ts';
 import { LAPSES, SAGA_SCENARIOS, sagaScenariosNamed } from '../../../extras/sagas/system/scenario.ts';
-import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../../runs/exit.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { documentKindOf } from '../../../runs/inputs/document-file.ts';
 import { workflowDocumentFrom } from '../../../runs/inputs/documents.ts';
 import { kindOfDraft } from '../../../runs/inputs/drafts/family-draft.ts';
 import type { ModelKind } from '../../../runs/kinds/kind.ts';
+import type { System } from '../../../sims/system.ts';
 import { readSagaUnderDraft, sagaExample, sagaSystemFrom } from './saga.ts';
 
 export const SAGA_KIND: ModelKind = {

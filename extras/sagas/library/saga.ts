@@ -12,13 +12,13 @@ import { fitsTheEngines } from '../../../extras/sagas/system/assembly.ts';
 import { type SagaBounds, sagaBoundsFrom } from '../../../extras/sagas/system/bounds.ts';
 import { SagaSystem } from '../../../extras/sagas/system/system.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../../runs/exit.ts';
 import { InputError, orThrow } from '../../../runs/input-error.ts';
 import { type ReadingOptions, throwOnLintErrors } from '../../../runs/inputs/composite-file.ts';
 import { workflowDocumentFrom } from '../../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../../runs/inputs/drafts/draft-file.ts';
 import { familyDraftFrom } from '../../../runs/inputs/drafts/family-draft.ts';
+import type { System } from '../../../sims/system.ts';
 
 export interface ReadSaga {
   readonly plan: SagaPlan;

@@ -14,9 +14,6 @@ import { CLOSE, usualBusySteps, verifyingSaga } from '../../../extras/sagas/syst
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
-import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
-import type { SearchSizeLimits } from '../../../sims/model-checker/verification-result.ts';
-import { type CrossChecked, crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import type { FamilyComparison } from '../../../runs/authors/comparison/family-plan.ts';
 import { verifyWithEnginePlan } from '../../../runs/authors/verification/one-engine.ts';
 import { normalFormOfDraft } from '../../../runs/fingerprints/system-form.ts';
@@ -27,6 +24,9 @@ import type { AskedComparison, ComparedFamily, PreparedVerification, Searches } 
 import { refusedAsOtherKindOfModel, replayModelOfSetting } from '../../../runs/kinds/searches.ts';
 import { refuseProof } from '../../../runs/library/prove-options.ts';
 import { refuseVerifyOptionsExcept, type VerifySettings } from '../../../runs/library/verify-options.ts';
+import type { InterruptibleWork } from '../../../sims/model-checker/slices.ts';
+import type { SearchSizeLimits } from '../../../sims/model-checker/verification-result.ts';
+import { type CrossChecked, crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import { readSagaUnderDraft, sagaBoundsOf, sagaFrom, sagaSystemFrom } from './saga.ts';
 import {
   closureAfterFaults,

@@ -4,6 +4,8 @@
  */
 
 import { Command } from 'commander';
+import { ALLOW_OPTION_HELP, withModelCheckerOptions } from '../../../bin/options/exploration-options.ts';
+import { print } from '../../../bin/output/terminal.ts';
 import { itfOf } from '../../../extras/incidents/trace-checker/itf.ts';
 import { TraceReader } from '../../../extras/incidents/trace-checker/trace-reader.ts';
 import { promela } from '../../../extras/spin/promela.ts';
@@ -24,8 +26,6 @@ import {
 } from '../../../runs/inputs/exploration.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
 import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
-import { ALLOW_OPTION_HELP, withModelCheckerOptions } from '../../../bin/options/exploration-options.ts';
-import { print } from '../../../bin/output/terminal.ts';
 
 interface PromelaOptions extends ExplorationOptions {
   readonly draft: string;

@@ -4,20 +4,20 @@
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
+import type { ReportingOptions } from '../../../../bin/options/shared-options.ts';
+import { reportCampaignFromBlocks } from '../../../../bin/output/conclude-campaign.ts';
+import { printToStderr, progressLine } from '../../../../bin/output/terminal.ts';
 import { missingText } from '../../../../reports/index.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
-import { plannedCampaign, unitsOf } from '../../library/campaigns.ts';
-import { type Database, type DatabaseChoice, withDatabase } from '../../library/database.ts';
-import { requeueJobsOfDeadWorkers } from '../../library/presence.ts';
-import { retryWhileDatabaseRestarts } from '../../library/restarts.ts';
 import { repositoryStateAt } from '../../../../runs/fingerprints/work-tree.ts';
 import { InputError } from '../../../../runs/input-error.ts';
 import { type WorkerOptions, workersFrom } from '../../../../runs/library/work.ts';
 import { currentJob } from '../../../../runs/store/job.ts';
 import { refuseOverwriting } from '../../../../runs/store/results.ts';
-import type { ReportingOptions } from '../../../../bin/options/shared-options.ts';
-import { reportCampaignFromBlocks } from '../../../../bin/output/conclude-campaign.ts';
-import { printToStderr, progressLine } from '../../../../bin/output/terminal.ts';
+import { plannedCampaign, unitsOf } from '../../library/campaigns.ts';
+import { type Database, type DatabaseChoice, withDatabase } from '../../library/database.ts';
+import { requeueJobsOfDeadWorkers } from '../../library/presence.ts';
+import { retryWhileDatabaseRestarts } from '../../library/restarts.ts';
 import { progressOfNamedCampaign } from './status.ts';
 
 export interface CollectOptions extends DatabaseChoice, ReportingOptions, WorkerOptions {

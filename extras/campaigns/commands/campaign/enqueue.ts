@@ -3,17 +3,17 @@
  * campaign is named after a digest of its plan, so enqueuing it twice adds nothing.
  */
 
+import { print, printToStderr } from '../../../../bin/output/terminal.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
-import { enqueueCampaign } from '../../library/campaigns.ts';
-import { type DatabaseChoice, withDatabase } from '../../library/database.ts';
-import { install } from '../../library/tables.ts';
 import { normalFormOfCampaign } from '../../../../runs/fingerprints/campaign-form.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { resolveInputs } from '../../../../runs/library/given.ts';
 import { type PlanOptions, planFrom } from '../../../../runs/library/simulate.ts';
 import { recordNameOf } from '../../../../runs/store/new-record.ts';
 import { headerOf } from '../../../../runs/store/run-header.ts';
-import { print, printToStderr } from '../../../../bin/output/terminal.ts';
+import { enqueueCampaign } from '../../library/campaigns.ts';
+import { type DatabaseChoice, withDatabase } from '../../library/database.ts';
+import { install } from '../../library/tables.ts';
 
 export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
   readonly attempts: string;

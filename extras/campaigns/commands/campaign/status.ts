@@ -1,17 +1,12 @@
 /** Runs `finality campaign status` and `finality campaign remove`. A campaign consists of *blocks* of seeded runs, each of which is one job of the queue. */
 import * as z from 'zod';
+import { print, printToStderr, terminalColours } from '../../../../bin/output/terminal.ts';
 import { type QueuedCampaign, queueJson, queueText } from '../../../../reports/index.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
 import { progressOf, removeCampaign } from '../../library/campaigns.ts';
-import {
-  type Database,
-  type DatabaseChoice,
-  DatabaseProblem,
-  withDatabase,
-} from '../../library/database.ts';
+import { type Database, type DatabaseChoice, DatabaseProblem, withDatabase } from '../../library/database.ts';
 import { requeueJobsOfDeadWorkers } from '../../library/presence.ts';
 import { isInstalled } from '../../library/tables.ts';
-import { print, printToStderr, terminalColours } from '../../../../bin/output/terminal.ts';
 
 const workerRow = z.object({ host: z.string(), process: z.int(), threads: z.int(), release: z.string() });
 

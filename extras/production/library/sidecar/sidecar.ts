@@ -10,14 +10,14 @@ import * as z from 'zod';
 import { isLoopback } from '../../../../conformance/io/address.ts';
 import { within } from '../../../../conformance/io/clock.ts';
 import { openHooks } from '../../../../conformance/kit/hooks/open.ts';
-import { type Callers, callersIn } from '../../callers.ts';
-import * as kit from '../../sink/index.ts';
-import { keysSchema } from '../../sink/keys.ts';
-import { type OwnOptions, openSink as openKit, openSinkUnderTest } from '../../sink/open.ts';
 import { EXIT } from '../../../../runs/exit.ts';
 import { readBytes } from '../../../../runs/files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../../../runs/input-error.ts';
 import { secretHiderForRun } from '../../../../runs/run-secrets.ts';
+import { type Callers, callersIn } from '../../callers.ts';
+import * as kit from '../../sink/index.ts';
+import { keysSchema } from '../../sink/keys.ts';
+import { type OwnOptions, openSink as openKit, openSinkUnderTest } from '../../sink/open.ts';
 import { journalUrl } from './journal-url.ts';
 import { listenerFor, type Report } from './server.ts';
 
