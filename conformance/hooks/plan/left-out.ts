@@ -70,7 +70,7 @@ export const LEFT_OUT: Readonly<Record<string, Omission>> = {
   },
 };
 
-/** The limits in the manual list these. */
+/** @public The limits in the manual list these. */
 export const TOO_COSTLY: Readonly<Record<string, Omission>> = Object.fromEntries(
   Object.entries(LEFT_OUT).filter(([, { since }]) => since === 'it costs too much'),
 );
