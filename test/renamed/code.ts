@@ -1,9 +1,9 @@
 /** Drafts, protocols and systems are code: their names, and what a changed file exports. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import * as finality from 'composite-finality';
 import { createJiti } from 'jiti';
 import * as xstate from 'xstate';
-import * as finality from '../../index.ts';
 
 /** A word in a text, a key, or a member that is read. */
 export const NAMES_IN_CODE = /(?<=['.])[A-Za-z]\w*|\b[A-Za-z]\w*(?=:)/g;

@@ -49,7 +49,7 @@ test('a broken invariant shows the statements of a repeat, and says so', () =>
       return db.prepare("SELECT 1 FROM holds WHERE state = 'held'").get() === undefined;
     }
     const run = await runConformance('hooks', `hooks:module:${file}`, { always: hasNoHold, cases: ['hooks-plain'] });
-    expect(quotedLineOf(run)).toContain('UPDATE accounts');
+    expect(quotedLineOf(run)).toContain('run(take, amount, account');
     expect(run.result.cases[0]?.failed[0]?.saw).toContain('The steps are those of a repeat');
   }));
 
