@@ -39,8 +39,8 @@ export class BalanceReader {
   readonly undecidedAccounts = new Set<TestAccount>();
   private readonly driver: HooksDriver;
   /** The balance that was read last, without the expired holds that it still shows. */
-  private lastBalance: Balance | undefined;
-  /** Its three sums were right, so any difference is one of its `parts`. */
+  lastBalance: Balance | undefined;
+  /** Its three sums were right, and its `parts` were not. */
   areOnlyPartsWrong = false;
   private readonly parts: RestingParts;
 
@@ -80,9 +80,10 @@ export class BalanceReader {
     const expected = this.expectedBalanceOf(account);
     const expired = amountsOf(account, isExpiredHold);
     this.lastBalance = withoutExpiredHolds(found, expected, expired);
-    this.areOnlyPartsWrong = describeWrongBalance(this.lastBalance, expected) === undefined;
-    if (this.areOnlyPartsWrong) {
+    this.areOnlyPartsWrong = false;
+    if (describeWrongBalance(this.lastBalance, expected) === undefined) {
       const ofParts = parts && this.parts.differenceIn(account, parts);
+      this.areOnlyPartsWrong = ofParts !== undefined;
       if (ofParts === undefined) this.noteBooked(account);
       return ofParts;
     }

@@ -11,7 +11,9 @@
  * `jobs.areKnown` is true once a job was seen to move money.
  */
 import type { TestAccount } from '../money/accounts.ts';
+import { openMovesOf } from '../money/expected-balance.ts';
 import { hasInterruption } from '../record/circumstances.ts';
+import type { Order } from '../record/facts.ts';
 import { type BackgroundJobs, LONGEST_RETRY_MS } from './background-jobs.ts';
 import type { BalanceReader } from './balance-reader.ts';
 import type { HooksDriver } from './driver.ts';
@@ -63,7 +65,37 @@ export class JobRetries {
     if (!(await this.balances.isMoneyUnderWay(account))) return;
     jobs.rerunIfNoClock(difference);
     const hasMoved = async (): Promise<boolean> => !(await this.balances.isMoneyUnderWay(account));
-    if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
+    const { lastBalance } = this.balances;
+    const release = [...account.orders.keys()].find((order) => openMovesOf(order).includes('release'));
+    const abandoned = release && jobs.movesAllClocks ? await this.abandonedHoldLike(release) : undefined;
+    const hasJobRun = (await jobs.awaitRetry(hasMoved)) && (await hasMoved());
+    const isExpiry = abandoned !== undefined && (await abandoned.hasExpired());
+    if (hasJobRun && !isExpiry) jobs.areKnown = true;
+    /** The report is about the balance before the wait. */
+    if (isExpiry) this.balances.lastBalance = lastBalance;
+  }
+
+  /**
+   * A hold that its release has left may end by itself, which is no job of that release. So this makes a further hold that nobody releases. If that ends in the
+   * same time, books that let holds expire explain the money.
+   */
+  private async abandonedHoldLike(released: Order): Promise<{ hasExpired(): Promise<boolean> }> {
+    const { driver, jobs } = this;
+    const order = driver.helperOrder({ holdMs: released.call.holdMs });
+    await driver.untilDone('reserve', order);
+    jobs.letHoldExpire(order);
+    const account = driver.accounts?.chargeOfOrder(order)?.account as TestAccount;
+    const balance = async (): Promise<string> => JSON.stringify(await driver.accounts?.balanceOf(account));
+    const whileHeld = await balance();
+    return {
+      async hasExpired() {
+        const mayHaveExpired = driver.ages.now() > driver.ages.holdEndOf(released);
+        if (mayHaveExpired) await jobs.skipTime(order.call.holdMs);
+        const hasEnded = mayHaveExpired && (await balance()) !== whileHeld;
+        await driver.untilDone('release', order);
+        return hasEnded;
+      },
+    };
   }
 
   /**
