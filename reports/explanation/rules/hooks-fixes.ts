@@ -42,7 +42,7 @@ const ROWS: readonly (readonly [symptoms: readonly Symptom[], when: When, fix: s
   [BALANCE, { books: ['received'] },
     `credit the payee by a relative update or under a lock, and in ${ONE_STEP} with the record that the payment of \`key\` is booked`],
   [BALANCE, { books: ['always'] },
-    'find the write among the steps that has broken your invariant. If a concurrent call came between its read and that write, take a lock or use a relative update'],
+    'find the write among the steps that has broken your invariant'],
   [ANY_SYMPTOM, { job: JOBS, after: RIVALS },
     `let the job claim its work by a conditional update or a row lock, and move the money only if that has changed a row, in ${ONE_STEP}`],
   [ANY_SYMPTOM, { needs: ['another replica'] },

@@ -66,7 +66,8 @@ test.concurrent('an invariant stays broken, so it shows no cause of a race', asy
   const always = ({ dataDir }: { dataDir: string }) =>
     Object.values(booksIn(dataDir).holds).filter(({ amount }) => amount === 1901).length < 2;
   const { exitCode, text } = await atOnce(wrongInRaces, { always });
-  expect([exitCode, /Cause|Fix/.test(text)], text).toEqual([1, false]);
+  const advice = ['Fix     find the write among the steps that has broken your invariant'];
+  expect([exitCode, text.match(/(Cause|Fix) .*/g)], text).toEqual([1, advice]);
 });
 
 test.concurrent('a control that fails in another way keeps the name by which a baseline knows the bug', async () => {
