@@ -1,11 +1,16 @@
 /** All property tests share one seed, so that a test that has failed fails again. Only `.ci/search` varies it. */
 import * as fc from 'fast-check';
+import { beforeEach } from 'vitest';
+import { functionsWithFuture } from '../conformance/harness/fence/lasting.ts';
 import { keepCertificatesForNpm } from './installed.ts';
 import { seedOr } from './search.ts';
 
 fc.configureGlobal({ seed: seedOr(20_261_201) });
 
 keepCertificatesForNpm();
+
+/** Each test stands for a process of a user. Otherwise one long skip would fence the functions of all later tests in its worker. */
+beforeEach(() => functionsWithFuture.clear());
 
 /** Programs of several modules are started thousands of times, and compiling them takes half of each start. */
 delete process.env.PYTHONDONTWRITEBYTECODE;

@@ -41,7 +41,7 @@ export interface FenceSetting {
   readonly followers?: Followers | undefined;
   /** The user has set `longSkips`, so the fence is never raised. */
   readonly isLifted?: boolean | undefined;
-  /** The source text of the hooks, if they are a function. It stands for their module, which remembers the future from case to case. */
+  /** The source text of the hooks, if they are a function. Their module remembers the future from case to case. */
   readonly source?: string | undefined;
   /**
    * For a fence without a clock that may lead, this says what may remember an earlier lead: only the `function`, for which the fence rests until the function
@@ -52,8 +52,8 @@ export interface FenceSetting {
   readonly sparesUsedServers?: boolean;
 }
 
-/** The open fences around functions, with the source text of each function. */
-const fencesOfFunctions = new Map<Fence, string>();
+/** The open fences around hooks that are a function. */
+const fencesOfFunctions = new Set<Fence>();
 
 let preload: string | undefined;
 
@@ -96,7 +96,7 @@ export class Fence implements CommandFence {
     if (supervisor && 'path' in supervisor) this.supervisor = { path: supervisor.path, options: ['--fence', folder] };
     else this.whyNoSupervisor = supervisor?.whyNot;
     OPEN_FENCES.set(folder, this);
-    if (source !== undefined) fencesOfFunctions.set(this, source);
+    if (source !== undefined) fencesOfFunctions.add(this);
     if (hasSeenFuture(source)) this.raise();
   }
 
@@ -221,7 +221,7 @@ export class Fence implements CommandFence {
     if (this.setting.source === undefined) this.discardTemporaryFiles();
   }
 
-  /** Makes the guard stop the JavaScript in this process. If the fence is raised, all other cases of the same function get behind their fences too. */
+  /** Makes the guard stop the JavaScript in this process. If the fence is raised, all other cases of functions get behind their fences too. */
   private openGuard(guard: FenceGuard): void {
     const { source } = this.setting;
     if (!this.isGuardOpened && !this.isClosed) {
@@ -232,7 +232,7 @@ export class Fence implements CommandFence {
     if (!this.isRaised) return;
     rememberFuture(guard, source);
     shareWithLastingFence(this.journal);
-    for (const [other, otherSource] of fencesOfFunctions) if (otherSource === source) other.raise();
+    if (source !== undefined) for (const other of fencesOfFunctions) other.raise();
   }
 
   /** A logger that has opened its file behind the fence goes on writing to the private copy, also for the user's other tests. */

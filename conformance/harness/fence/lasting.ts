@@ -20,13 +20,14 @@ const WHY =
   'Hooks in this process have seen a clock that was far ahead, so their code stays fenced. Give their suite a test file of its own, or test them as a module.';
 
 /** The source texts of the functions that have been behind a raised fence. */
-const functionsWithFuture = new Set<string>();
+export const functionsWithFuture: Set<string> = new Set();
 /** For each function, the async id that Node had reached at its first case. Older timers have lower ids. */
 const idsAtFirstCase = new Map<string, number>();
 let latestIdAtFirstCase = 0;
 
+/** Nothing shows which functions share a module, as `createHooks` and a wrapper of it do. So what one has seen counts for all. */
 export const hasSeenFuture = (source: string | undefined): boolean =>
-  source !== undefined && functionsWithFuture.has(source);
+  source !== undefined && functionsWithFuture.size > 0;
 
 const warnings = new Set<string>();
 

@@ -158,6 +158,14 @@ describe('after a long skip', () => {
     expect(output).toMatch(/Schedules 2 runs.*exit 0 times: now,ahead end/);
   });
 
+  test('another function of the same module is fenced too', async () => {
+    const code = `await suite(createHooks, ['hooks-time']);
+      await suite((setting) => createHooks(setting), ['hooks-plain'])`;
+    const output = await asUsersTest(code, { ...planOf(DELETE), memory: 'module' });
+    expect(existsSync(join(elsewhere, 'a.log')), output).toBe(true);
+    expect(output).toContain('hooks-plain: exit 0');
+  });
+
   test('the older timers of the user are fenced, and those of the harness are not', async () => {
     const timers = text(import.meta.resolve('../../../../conformance/io/timers.ts'));
     const code = `const [{ writeFileSync }, ofHarness] = [await import('node:fs'), await import(${timers})];
