@@ -5,8 +5,20 @@
  */
 import { summarizeThrown } from '../../../io/thrown.ts';
 
-/** Matches `backup` among the names of an import or a `require` of `node:sqlite`, or as a property, which is also how vitest rewrites an import. */
-const USE_OF_BACKUP = String.raw`[{,]\s*backup\b[^{}]*\}[^;{}]{0,40}node:sqlite|\w\.backup\b`;
+/** Matches an import that begins a string or a comment, and so imports nothing. */
+const QUOTED_IMPORT = /(?:["'`]|\/\/) ?(?:import|const)\b[^;\n]*?node:sqlite/g;
+/** Matches `backup` among the names of an import or a `require` of `node:sqlite`. */
+const IMPORT_OF_BACKUP = /[{,]\s*backup\b[^{}]*\}[^;{}]{0,40}node:sqlite/;
+/** Matches the name of the whole module, as in `import * as sqlite from`. vitest rewrites each import to such a name. */
+const NAME_OF_MODULE = /(?<![\w$])[\w$]+(?=\s*(?:=|from|,\s*\{[^{}]*\}\s*from)[^;{}]{0,40}node:sqlite)/g;
+
+function keepsBackup(source: string): boolean {
+  if (!source.includes('node:sqlite')) return false;
+  const code = source.replace(QUOTED_IMPORT, '');
+  return (
+    IMPORT_OF_BACKUP.test(code) || (code.match(NAME_OF_MODULE) ?? []).some((name) => code.includes(`${name}.backup`))
+  );
+}
 
 function scriptWithBackup(): string | undefined {
   const session = new (process.getBuiltinModule('node:inspector').Session)();
@@ -21,7 +33,7 @@ function scriptWithBackup(): string | undefined {
       session.post('Debugger.getScriptSource', { scriptId }, (_, result) => {
         source = result?.scriptSource ?? '';
       });
-      return source.includes('node:sqlite') && new RegExp(USE_OF_BACKUP).test(source);
+      return keepsBackup(source);
     };
     return [...scripts].find(([scriptId, url]) => url !== '' && !url.startsWith('node:') && hasBackup(scriptId))?.[1];
   } finally {

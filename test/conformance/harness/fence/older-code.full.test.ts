@@ -113,6 +113,20 @@ test.each([
     },
     unfenced('`backup` of node:sqlite'),
   ],
+  [
+    'a backup of the imported module',
+    {
+      atImport: `import * as lite from 'node:sqlite'`,
+      job: `await lite.backup(new lite.DatabaseSync(':memory:'), ${DATABASE})`,
+    },
+    unfenced('`backup` of node:sqlite'),
+  ],
+  [
+    'a setting that is named backup',
+    { atImport: `import { DatabaseSync } from 'node:sqlite'; const settings = {}`, job: 'settings.backup' },
+    {},
+  ],
+  ['an import of backup in a string', { atImport: `const code = "import { backup } from 'node:sqlite'"` }, {}],
   ['a connection that a hook uses', { atImport: SOCKET, call: `socket.write('')` }, unfenced(`127.0.0.1:${port}`)],
   [
     'a client that sends its command again, also after the case',
