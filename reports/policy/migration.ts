@@ -8,27 +8,11 @@ import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE } from '../../properties/results/te
 import { RANDOM_SCHEDULES_FACT } from '../run/about.ts';
 
 const storedEntrySchema = z.looseObject({
-  facts: z.looseObject({}).optional(),
-  atLeast: z.looseObject({}).optional(),
   effort: z.looseObject({ with: z.array(z.unknown()).optional(), atLeast: z.looseObject({}).optional() }).optional(),
 });
 
 /** Up to 0.12.0, a short `timeout` left attempts of hooks out. No limit in seconds does that any more. */
 const SHARE_OF_TIMEOUT = 'timeout (long cases get a share of it)';
-
-/** Up to version 0.10, the suite for hooks ran more schedules by default, whose work its histories have taken over. */
-const SCHEDULES_OF_HOOKS = { suites: /^0\.(\d|10)$/, former: 24, present: 8 } as const;
-
-type StoredEntry = z.infer<typeof storedEntrySchema>;
-
-/** A demand for more than the former default is the user's own, and stays. */
-function withPresentSchedules(entry: StoredEntry): StoredEntry {
-  const { suites, former, present } = SCHEDULES_OF_HOOKS;
-  const demanded = Number(entry.atLeast?.[RANDOM_SCHEDULES_FACT]);
-  const isOfEarlierSuite = entry.facts?.role === 'hooks' && suites.test(String(entry.atLeast?.suite));
-  const isFormerDefault = isOfEarlierSuite && demanded > present && demanded <= former;
-  return isFormerDefault ? { ...entry, atLeast: { ...entry.atLeast, [RANDOM_SCHEDULES_FACT]: present } } : entry;
-}
 
 /**
  * Brings an entry into today's form, before its schema reads the entry.
@@ -38,7 +22,7 @@ function withPresentSchedules(entry: StoredEntry): StoredEntry {
 export function migratedEntry(stored: unknown): unknown {
   const read = storedEntrySchema.safeParse(stored);
   if (!read.success) return stored;
-  const { maxWarnings: _, ...entry } = withPresentSchedules(read.data);
+  const { maxWarnings: _, ...entry } = read.data;
   if (entry.effort === undefined) return entry;
   const features = entry.effort.with?.filter((feature) => feature !== '--fail-on-warnings');
   const { [SHARE_OF_TIMEOUT]: _seconds, ...amounts } = entry.effort.atLeast ?? {};
@@ -64,6 +48,16 @@ const SUITES_BEFORE_0_5 = /^0(\.[0-4](\.|$)|$)/;
 export function acceptsVacuousChecks({ kind, effort, facts, atLeast }: Demands): boolean {
   if (kind === 'proof') return effort?.atLeast?.[SEEDED_RUNS] === undefined;
   return facts.role === 'effects' && SUITES_BEFORE_0_5.test(String(atLeast.suite));
+}
+
+/** Up to version 0.10, the suite for hooks ran more schedules by default, whose work its histories have taken over. */
+const SCHEDULES_OF_HOOKS = { suites: /^0\.(\d|10)$/, former: 24, present: 8 } as const;
+
+/** A demand for the former default means the present one, but only for a run that leaves the number to the suite. Then `plannedRuns` is null. */
+export function presentDefaultFor({ facts, atLeast }: Demands, plannedRuns: unknown): number | undefined {
+  const { suites, former, present } = SCHEDULES_OF_HOOKS;
+  const isOfEarlierSuite = facts.role === 'hooks' && suites.test(String(atLeast.suite));
+  return isOfEarlierSuite && atLeast[RANDOM_SCHEDULES_FACT] === former && plannedRuns === null ? present : undefined;
 }
 
 /**

@@ -10,7 +10,7 @@ import { RANDOM_SCHEDULES_FACT } from '../run/about.ts';
 import type { RecordWithPath, RunRecord } from '../run/index.ts';
 import { effortOf, weaknesses } from './effort.ts';
 import { isShard, isViolated } from './gate.ts';
-import { acceptsVacuousChecks } from './migration.ts';
+import { acceptsVacuousChecks, presentDefaultFor } from './migration.ts';
 import { boundText, isBelowMinimum, type PolicyEntry } from './policy.ts';
 import type { GateReason } from './reason.ts';
 import { objectionsToTest } from './test-changes.ts';
@@ -19,7 +19,9 @@ import { objectionsToTest } from './test-changes.ts';
 export function shortfalls(entry: PolicyEntry, { path, record }: RecordWithPath): readonly GateReason[] {
   /** A shard holds only the violations that it has found. `checksOfRun` gives it a check that says it is a shard. */
   if (isShard(record)) return [];
-  const { atLeast, effort = {} } = entry;
+  const { effort = {} } = entry;
+  const schedules = presentDefaultFor(entry, Object(record.header.plan).runs);
+  const atLeast = { ...entry.atLeast, ...(schedules !== undefined && { [RANDOM_SCHEDULES_FACT]: schedules }) };
   const reason = (answer: GateReason['answer'], why: string): GateReason => ({
     about: entry.name,
     run: path,

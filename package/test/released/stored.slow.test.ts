@@ -104,11 +104,7 @@ describe.each(RELEASES)('the shards and policies of %s', (release) => {
       if (key === 'maxWarnings' || key === 'timeout (long cases get a share of it)') return undefined;
       return key === 'with' && Array.isArray(value) ? value.filter((each) => each !== '--fail-on-warnings') : value;
     };
-    const expected = JSON.parse(JSON.stringify(json(name), withoutDemands));
-    /** The histories of hooks have taken the place of most of their default schedules. */
-    for (const { facts, atLeast } of expected.evidence ?? [])
-      if (facts?.role === 'hooks' && atLeast?.['random schedules'] === 24) atLeast['random schedules'] = 8;
-    expect(schema.parse(json(name))).toMatchObject(expected);
+    expect(schema.parse(json(name))).toMatchObject(JSON.parse(JSON.stringify(json(name), withoutDemands)));
   });
 });
 
