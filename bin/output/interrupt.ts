@@ -7,25 +7,34 @@ import { exitWithoutResult, markWorkAsFinished, SIGNALS, setWatchdogTimeout } fr
 const GRACE_MS = 5_000;
 /** How long the main thread may stay unresponsive after a signal, before the watchdog ends the process. */
 const BUSY_MS = 3_000;
+/** A wrapper such as `timeout` passes on the Ctrl-C that this process gets from the terminal too. No person presses the key again within so short a time. */
+const SAME_KEYPRESS_MS = 100;
 
-/**
- * Calls `first` at the first signal. Only a second Ctrl-C ends the process at once, since `timeout` sends its SIGTERM twice: to its child and to its group.
- * Returns a function to call when the work has ended.
- */
+let firstCtrlCAt: number | undefined;
+
+/** Only a second Ctrl-C ends the process at once, since `timeout` sends its SIGTERM to its child and to its group. */
+export function exitAtSecondCtrlC(signal: NodeJS.Signals): void {
+  if (signal !== 'SIGINT') return;
+  const now = performance.now();
+  firstCtrlCAt ??= now;
+  if (now - firstCtrlCAt > SAME_KEYPRESS_MS) process.exit(EXIT.interrupted);
+}
+
+/** Calls `first` at the first signal. Returns a function to call when the work has ended. */
 export function onInterrupt(first: () => void): () => void {
   setWatchdogTimeout(BUSY_MS);
-  const received: NodeJS.Signals[] = [];
+  let received = 0;
   let grace: NodeJS.Timeout | undefined;
   const onSignal = (signal: NodeJS.Signals) => {
     interruptedBy(signal);
-    if (signal === 'SIGINT' && received.includes(signal)) process.exit(EXIT.interrupted);
     if (signal !== 'SIGINT') grace ??= setTimeout(exitWithoutResult, GRACE_MS).unref();
-    if (received.push(signal) === 1) first();
+    if (++received === 1) first();
+    exitAtSecondCtrlC(signal);
   };
   for (const signal of SIGNALS) process.on(signal, onSignal);
   return () => {
     /** After a signal the listeners stay, so that its repeat does not cut the report short. */
-    if (received.length > 0) markWorkAsFinished();
+    if (received > 0) markWorkAsFinished();
     else for (const signal of SIGNALS) process.removeListener(signal, onSignal);
     /** A result that has come at the last moment still gets the time to be printed. */
     grace?.refresh();

@@ -169,12 +169,22 @@ describe('an interrupted run', () => {
   );
 
   test('ends at once on a second Ctrl-C, and leaves nothing either', async () => {
-    const { child, ended } = start(target, '--events', 'second.ndjson');
+    /** The listener keeps the run from ending in good order before a signal counts as a second press. */
+    const slowly = `if (!process.slow) process.on('SIGINT', (process.slow = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200)))`;
+    const { child, ended } = start(moduleSink('slow', slowly), '--events', 'second.ndjson');
     while (keptIn('second.ndjson') < 1) await new Promise((resolve) => setTimeout(resolve, 50));
     /** Two signals that arrive together count as one. */
     const pressing = setInterval(() => child.kill('SIGINT'), 1);
     const { code, stdout } = await ended.finally(() => clearInterval(pressing));
     expect([code, stdout.includes('inconclusive'), leftBehind()]).toEqual([130, false, []]);
+  });
+
+  test('keeps its report if one Ctrl-C comes twice, as under `timeout`', async () => {
+    const again = `if (!process.again) process.once('SIGINT', (process.again = () => process.emit('SIGINT', 'SIGINT')))`;
+    const { child, ended } = start(moduleSink('again', again), '--events', 'twice.ndjson');
+    while (keptIn('twice.ndjson') < 1) await new Promise((resolve) => setTimeout(resolve, 50));
+    child.kill('SIGINT');
+    expect([(await ended).stdout, leftBehind()]).toEqual([expect.stringMatching(/^inconclusive/m), []]);
   });
 
   test('keeps its report if SIGTERM comes again, as from `timeout`', async () => {

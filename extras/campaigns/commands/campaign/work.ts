@@ -4,6 +4,7 @@
  */
 import type { JobHelpers, Runner, WorkerEvents } from 'graphile-worker';
 import * as z from 'zod';
+import { exitAtSecondCtrlC } from '../../../../bin/output/interrupt.ts';
 import { printToStderr, progressLine } from '../../../../bin/output/terminal.ts';
 import { bundledLibrary } from '../../../../conformance/io/libraries/bundled.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
@@ -78,7 +79,7 @@ class Worker {
 
   async work(threads: number, stay: boolean): Promise<number> {
     const onSignal = (signal: NodeJS.Signals) => {
-      if (this.signal === 'SIGINT' && signal === 'SIGINT') process.exit(EXIT.interrupted);
+      exitAtSecondCtrlC(signal);
       this.signal = signal;
       this.wake();
     };
