@@ -28,7 +28,7 @@ const LONG_SEGMENT = /^(\d{10,}|(?=.*[a-z])(?=.*[A-Z])[A-Za-z]{20,})$/;
 const STATEMENT = /^\s*(select|insert|update|delete|with|alter|create)\s/i;
 /** Hooks call the id of each order a `key`, and a hold an `authorization`, so those two words do not count by themselves. */
 const CREDENTIAL_WORD =
-  /passw(?:or)?d|passphrase|secret|token|credential|hmac|(?:api|access|private|signing)[_-]?key|(?<![a-z])(?:pwd|pass|auth|login)(?![a-z])|basic_?auth/i;
+  /passw(?:or)?d|passphrase|secret|token|credential|hmac|(?:api|access|private|signing)[_-]?key|(?<![a-z])(?:pwd|pass|pin|auth|login)(?![a-z])|basic_?auth/i;
 const CONSTANT_OF_KEY = /(?<![A-Za-z])KEY\b/;
 const CONTINUES = /(?:[=(:]|\?\?|\|\||\bor)\s*$/;
 

@@ -14,6 +14,7 @@ test.each([
     "const bankPassword = process.env.BANK_PASSWORD ?? 'x{7}Qz!rT9';",
     "const bankPassword = process.env.BANK_PASSWORD ?? '***';",
   ],
+  ["const HSM_PIN = '483920';", "const HSM_PIN = '***';"],
   ["const secret = '/a{b}c';", "const secret = '***';"],
   ["passphrase: 'correct horse battery',", "passphrase: '***',"],
   ["const token = isLive ? 'swordfish': 'trout';", "const token = isLive ? '***': '***';"],
