@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, test, vi } from 'vitest';
+import { DatabaseServer } from '../../../../conformance/harness/stores/server.ts';
 import { DatabaseRelay } from '../../../../conformance/hooks/stores/sql/relay.ts';
 import { type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
@@ -65,22 +66,38 @@ describe.each(['postgres', 'mysql'] as const)('a service on %s', (kind) => {
   });
 });
 
+const { createHooks } = await import(WALLET);
+async function direct(route: string, fields: { readonly databaseUrl: string }) {
+  const wallet = createHooks({ ...fields, databaseReadUrl: fields.databaseUrl });
+  return wallet[route](fields).finally(wallet.close);
+}
+const directLedger: Ledger = {
+  open: (fields) => direct('open', fields),
+  balance: (fields) => direct('balance', fields),
+};
+
 test.each([
   ['lookup at the replica', 1],
   ['', 0],
 ])('hooks that are a function get the URL too: the design "%s"', KNOWN, async (design, exitCode) => {
   vi.stubEnv('DESIGN', design);
-  const { createHooks } = await import(WALLET);
-  async function direct(route: string, fields: { readonly databaseUrl: string }) {
-    const wallet = createHooks({ ...fields, databaseReadUrl: fields.databaseUrl });
-    return wallet[route](fields).finally(wallet.close);
-  }
   const run = await runConformance('hooks', createHooks, {
-    ledger: { open: (fields) => direct('open', fields), balance: (fields) => direct('balance', fields) },
+    ledger: directLedger,
     database: { kind: 'postgres', setup: `node '${WALLET}' setup` },
     cases: ['hooks-lookup-statements'],
   }).finally(() => vi.unstubAllEnvs());
   expect(run.exitCode, run.text).toBe(exitCode);
+});
+
+test('hooks that never use the URL for reads start no replica', async () => {
+  using startReplica = vi.spyOn(DatabaseServer.prototype, 'startReplica');
+  const atPrimary: CreateHooks = (setting) => createHooks({ ...setting, databaseReadUrl: setting.databaseUrl });
+  const run = await runConformance('hooks', atPrimary, {
+    ledger: directLedger,
+    database: { kind: 'postgres', setup: `node '${WALLET}' setup` },
+    cases: ['hooks-lookup-statements'],
+  });
+  expect([run.exitCode, startReplica.mock.calls], run.text).toEqual([0, []]);
 });
 
 test("with a store by URL, a program gets that URL for its reads too, and not the shell's", KNOWN, async () => {
