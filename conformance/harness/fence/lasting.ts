@@ -70,9 +70,8 @@ function fenceIfOlderTimer(id: number): void {
   if (id >= latestIdAtFirstCase) return;
   const resource = executionAsyncResource();
   if (resource.constructor?.name !== 'Timeout' || isOwnTimer(resource)) return;
-  const mayKnowFuture = (): boolean =>
-    functionsWithFuture.values().some((source) => id < (idsAtFirstCase.get(source) ?? 0));
-  enterUnlessFenced(() => (mayKnowFuture() ? lasting.guard : undefined));
+  const isOlderThan = (source: string): boolean => id < (idsAtFirstCase.get(source) ?? 0);
+  enterUnlessFenced(() => (functionsWithFuture.values().some(isOlderThan) ? lasting.guard : undefined));
 }
 
 /** Call this before a function's first case. The timers that run by then, and all that they start, are fenced once the function has seen the future. */

@@ -38,10 +38,6 @@ export const isFileAt = (file: Stats, path: string): boolean => {
   return there?.ino === file.ino && there.dev === file.dev;
 };
 
-/** The files that the program has opened for writing outside the test. */
-export const usedFiles = (journal: FenceJournal): readonly string[] =>
-  journal.all('used').map((value) => value.slice(value.indexOf('\t') + 1));
-
 function filesBelow(path: string): readonly string[] {
   const entries = undefinedIfThrows(() => readdirSync(path, { withFileTypes: true }));
   if (entries === undefined) return [path];
@@ -56,7 +52,8 @@ export function outsideFileAt(journal: FenceJournal, descriptor: number, file: S
   if (!(file.isFile() || file.isDirectory()) || file.nlink === 0) return undefined;
   const path = undefinedIfThrows(() => readlinkSync(`/proc/self/fd/${descriptor}`));
   if (path !== undefined) return belongsToTest(journal, path) ? undefined : path;
-  const used = usedFiles(journal).find((each) => isFileAt(file, each));
+  const usedPaths = journal.all('used').map((value) => value.slice(value.indexOf('\t') + 1));
+  const used = usedPaths.find((each) => isFileAt(file, each));
   if (used !== undefined) return used;
   const folders = journal.all('own').filter((each) => each !== '/proc');
   const isInTest = folders.some((folder) => filesBelow(folder).some((each) => isFileAt(file, each)));

@@ -65,7 +65,6 @@ export const hasSqlState = (error: Buffer): boolean => error[PAYLOAD_AT + 2] ===
 export const errorMessageOf = (error: Buffer): string => error.toString('utf8', PAYLOAD_AT + 8);
 
 /** A length-encoded integer below 251 is one byte. A greater one begins with a marker, which gives its size. */
-export const MAX_ONE_BYTE_INTEGER = 250;
 const SIZE_BY_MARKER: Readonly<Record<number, number>> = { 252: 3, 253: 4, 254: 9 };
 
 /** The offset behind the length-encoded integer at `at`. */

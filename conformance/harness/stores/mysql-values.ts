@@ -3,7 +3,7 @@
  * keeps the packets, and calls `mysqlValues` only on demand. A query has its rows as text, and a prepared statement in binary. An *execution* is the packet
  * COM_STMT_EXECUTE, and a *definition* is the packet that describes one column.
  */
-import { BODY_AT, COMMAND, MAX_ONE_BYTE_INTEGER, PAYLOAD_AT, typeOf } from './mysql-packets.ts';
+import { afterInteger, BODY_AT, COMMAND, integerAt, PAYLOAD_AT, typeOf } from './mysql-packets.ts';
 import { type Column, Cursor, emptyIfMalformed, type StatementValues, type TypedValue, type Value } from './values.ts';
 
 export interface Prepared {
@@ -32,8 +32,6 @@ const TYPE = { float: 4, double: 5, null: 6, decimal: 246 } as const;
 const BYTES_OF_INTEGER: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };
 /** TIMESTAMP, DATE, TIME and DATETIME. */
 const TIME_TYPES: readonly number[] = [7, 10, 11, 12];
-/** A length above 250 begins with one of these markers, which says how many bytes follow. */
-const BYTES_BY_MARKER: Readonly<Record<number, number>> = { 252: 2, 253: 3, 254: 8 };
 const UNSIGNED = { ofColumn: 0x20, ofParameter: 0x80 } as const;
 /** An execution begins with the id of its statement (4 bytes), flags (1 byte) and a count of iterations (4 bytes). */
 const NULL_BITMAP_AT = PAYLOAD_AT + 9;
@@ -45,10 +43,10 @@ const unsignedIn = (bytes: Buffer): bigint => BigInt(`0x${Buffer.from(bytes).rev
 
 /** Reads a string that begins with its length. */
 function lengthEncoded(cursor: Cursor): string | null {
-  const first = cursor.byte();
-  if (first === NULL_IN_TEXT_ROW) return null;
-  const length = first <= MAX_ONE_BYTE_INTEGER ? first : Number(unsignedIn(cursor.take(BYTES_BY_MARKER[first] ?? -1)));
-  return cursor.take(length).toString();
+  const first = cursor.take(1);
+  if (first[0] === NULL_IN_TEXT_ROW) return null;
+  const length = Buffer.concat([first, cursor.take(afterInteger(first, 0) - 1)]);
+  return cursor.take(integerAt(length, 0)).toString();
 }
 
 /** Returns undefined for a date or a time, whose binary form is not decoded. */

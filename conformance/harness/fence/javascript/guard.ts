@@ -136,8 +136,6 @@ export function noteFileOfNode(path: string): void {
   for (const { filesOfNode } of openGuards) filesOfNode.add(path);
 }
 
-type GuardOfCall = (values: readonly unknown[]) => FenceGuard | undefined;
-
 /** One call of a wrapped method. `proceed` calls the real method, by default with the same values. */
 export interface InterceptedCall {
   readonly guard: FenceGuard;
@@ -156,7 +154,7 @@ export function wrapIfPossible(
   owner: object,
   name: string,
   handler: (call: InterceptedCall) => unknown,
-  guardOfCall?: GuardOfCall,
+  guardOfCall?: (values: readonly unknown[]) => FenceGuard | undefined,
 ): boolean {
   const real: unknown = undefinedIfThrows(() => Reflect.get(owner, name));
   if (typeof real !== 'function') return false;
@@ -176,13 +174,8 @@ export function wrapIfPossible(
 }
 
 /** Like `wrapIfPossible`, for a method without which the fence would have a hole. */
-export function wrap(
-  owner: object,
-  name: string,
-  handler: (call: InterceptedCall) => unknown,
-  guardOfCall?: GuardOfCall,
-): void {
-  if (!wrapIfPossible(owner, name, handler, guardOfCall)) throw new Error(`${name} is missing or fixed`);
+export function wrap(...[owner, name, ...rest]: Parameters<typeof wrapIfPossible>): void {
+  if (!wrapIfPossible(owner, name, ...rest)) throw new Error(`${name} is missing or fixed`);
 }
 
 /** Throws unless `use`, which must change nothing, makes Node call that function of a native module. Node may have got another object. */
