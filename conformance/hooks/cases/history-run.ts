@@ -33,6 +33,8 @@ export class HistoryRun {
   private readonly isReplay: boolean;
   private readonly accounts = new Map<string, TestAccount>();
   private readonly orders = new Map<string, readonly Order[]>();
+  /** Those accounts of the history that can really have a second currency. It is set before the first step. */
+  private withSecondCurrency: readonly string[] | undefined;
   private takenSteps = 0;
   private audits = 0;
   /** The audit after a wait follows the steps of that age, so that those meet keys which nothing has touched since. */
@@ -48,6 +50,9 @@ export class HistoryRun {
   /** Takes the next steps, until so many have been taken. It then compares all balances, and audits a sample of the keys. */
   async takeSteps(count = this.history.steps.length): Promise<void> {
     const { trial } = this;
+    const { withSecondCurrency: wanted = [] } = this.history;
+    this.withSecondCurrency ??=
+      wanted.length > 0 && (await trial.driver.accounts?.canHaveSecondCurrency()) ? wanted : [];
     trial.driver.beginTrace();
     for (const step of this.history.steps.slice(this.takenSteps, count)) {
       if (this.waits.haveHooksStopped) break;
@@ -107,7 +112,8 @@ export class HistoryRun {
   private accountNamed(name: string): TestAccount | undefined {
     const { accounts } = this.trial.driver;
     const funds = Math.min(this.history.accounts[name] ?? 0, accounts?.scale.funds ?? 0);
-    return accounts && this.accounts.getOrInsertComputed(name, () => newAccount(funds));
+    const hasSecondCurrency = this.withSecondCurrency?.includes(name) === true;
+    return accounts && this.accounts.getOrInsertComputed(name, () => ({ ...newAccount(funds), hasSecondCurrency }));
   }
 
   /** Without a ledger, the order has the usual act. */

@@ -21,6 +21,8 @@ import { amountOf, type DrawnAmounts, justEnoughFor, type SituationSteps, scaled
 import { drawSituations, drawWithSeed, pairsMissingIn, type Slice } from './situations.ts';
 
 const SHARED_ACCOUNTS = 3;
+/** A second currency doubles the reads of an account, so only the shared accounts and one in so many others have one. */
+const ACCOUNTS_FOR_EACH_SECOND_CURRENCY = 4;
 /** Each of the many orders is for no more than this. */
 const AMOUNT_OF_MANY = 1_901;
 /** A timer whose delay has overflowed fires within so many seconds. */
@@ -65,6 +67,16 @@ class Books {
 
   get accountWithManyOrders(): string {
     return this.shared.getOrInsertComputed('many', () => this.addAccount());
+  }
+
+  /** An invariant may rely on the usual funds of each balance. */
+  get withSecondCurrency(): readonly string[] {
+    const shared = new Set(this.shared.values());
+    const isChosen = (account: string, index: number): boolean =>
+      shared.has(account) || index % ACCOUNTS_FOR_EACH_SECOND_CURRENCY === 0;
+    return this.abilities.hasFunds && this.abilities.hasSmallAccounts
+      ? Object.keys(this.accounts).filter(isChosen)
+      : [];
   }
 
   accountFor(situation: Situation, drawn: DrawnAmounts): string {
@@ -192,7 +204,7 @@ export async function drawHistory(seed: string, slice: Slice, abilities: Abiliti
   ];
   const steps = [...beforeWeeks, ...stepsOfRound(weeks), ...around.atAge];
   return {
-    history: { accounts: books.accounts, orders: books.orders, steps },
+    history: { accounts: books.accounts, withSecondCurrency: books.withSecondCurrency, orders: books.orders, steps },
     stepsBeforeWeeks: weeks.length === 0 ? steps.length : beforeWeeks.length,
     pairsMissingWithout(orders) {
       const reached = planned.filter(({ needs }) => !needs.some((order) => orders.has(order)));

@@ -46,6 +46,8 @@ export const historySchema = z
   .strictObject({
     /** The funds of each account. */
     accounts: z.record(name, units),
+    /** The accounts that also get a balance in a second currency, if the ledger allows that. */
+    withSecondCurrency: z.array(name).optional(),
     orders: z.record(name, orderSchema),
     steps: z.array(stepSchema).max(10_000),
   })
@@ -62,6 +64,7 @@ export type Wait = Extract<Step, { do: 'wait' }>;
 
 export interface History {
   readonly accounts: Readonly<Record<string, number>>;
+  readonly withSecondCurrency?: readonly string[] | undefined;
   readonly orders: Readonly<Record<string, PlannedOrder>>;
   readonly steps: readonly Step[];
 }
@@ -78,8 +81,10 @@ export function accountOf(step: Step, { orders }: Pick<History, 'orders'>): stri
 export function withSteps(history: History, steps: readonly Step[]): History {
   const usedOrders = new Set(steps.flatMap((step) => ('order' in step ? step.order : [])));
   const usedAccounts = new Set(steps.map((step) => accountOf(step, history)));
+  const withSecondCurrency = (history.withSecondCurrency ?? []).filter((account) => usedAccounts.has(account));
   return {
     accounts: Object.fromEntries(Object.entries(history.accounts).filter(([account]) => usedAccounts.has(account))),
+    ...(withSecondCurrency.length > 0 && { withSecondCurrency }),
     orders: Object.fromEntries(Object.entries(history.orders).filter(([order]) => usedOrders.has(order))),
     steps,
   };

@@ -11,12 +11,12 @@ export function boundLedger(
   sample?: object,
 ): BoundLedger {
   /** An id that `open` has returned as a number is given back as it was. */
-  const fieldsOf = (account: AccountId) => ({ currency: CURRENCY, account: account as string });
+  const fieldsOf = (account: AccountId, currency: string = CURRENCY) => ({ currency, account: account as string });
   return {
     maxFunds: ledger.maxFunds,
     pastOrders: ledger.pastOrders,
-    open: (account, funds) => run(() => ledger.open({ ...setting, ...fieldsOf(account), funds })),
-    balance: (account) => run(() => ledger.balance({ ...setting, ...fieldsOf(account) })),
+    open: (account, funds, currency) => run(() => ledger.open({ ...setting, ...fieldsOf(account, currency), funds })),
+    balance: (account, currency) => run(() => ledger.balance({ ...setting, ...fieldsOf(account, currency) })),
     deposit:
       ledger.deposit &&
       ((account, amount) => run(() => ledger.deposit?.({ ...setting, ...fieldsOf(account), amount }))),

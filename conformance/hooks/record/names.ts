@@ -15,6 +15,8 @@ import type { Order } from './facts.ts';
 
 /** The currency of the test's acts. */
 export const CURRENCY = 'EUR';
+/** No rate of exchange makes a yen worth a cent to the last digit of an amount. */
+export const OTHER_CURRENCY = 'JPY';
 
 /** A shorter string, such as the id 7, may be in any statement by chance. */
 export const SHORTEST_NAME = 8;
@@ -64,7 +66,7 @@ export class NamesOfOrders {
     if (value === null) return 'NULL';
     /** SQLite writes a whole number of JavaScript as `1901.0`. */
     if (NUMBER_OR_BOOLEAN.test(value)) return value.replace(/\.0$/, '');
-    if (value === CURRENCY) return `'${value}'`;
+    if (value === CURRENCY || value === OTHER_CURRENCY) return `'${value}'`;
     const alias = this.byText.get(withoutDashesOfUuid(value))?.alias;
     if (alias !== undefined) return `'${alias}'`;
     if (isVerbose && value.length <= LONGEST_VERBOSE_VALUE) return `'${this.withAliases(value)}'`;

@@ -33,7 +33,11 @@ export function blameForBalance(
   balances: BalanceReader,
 ): Omit<HookViolation, 'saw'> & { readonly order: Order } {
   const { order } = suspect;
-  if (balances.areOnlyPartsWrong) return { order, hook: suspect.hook, code: 'hooks/wrong-balance', books: 'parts' };
+  /** A job that ends an expired hold does the work of `release`. */
+  const isOfExpiry = order.interruptedJob?.job === 'timed' || (order.mayHaveExpired === true && order.phase === 'held');
+  const suspectedHook = isOfExpiry ? 'release' : hookFor(suspect.hook, order.call);
+  const books = balances.otherWrongBooks;
+  if (books !== undefined) return { order, hook: suspectedHook, code: 'hooks/wrong-balance', books };
   const forgotten = balances.paymentThatIsForgotten(account);
   if (forgotten !== undefined) return { order: forgotten, hook: 'post', code: 'hooks/forgets-key' };
   const hold = balances.holdThatHasEnded(account);
@@ -50,9 +54,7 @@ export function blameForBalance(
   if (isLateReserve && isAfterCall && ages.wasReservedWhenOld(order))
     return { order, hook: 'reserve', code: 'hooks/forgets-key' };
   const wasOvertaken = hasReservedAfterRelease(history, order);
-  /** A job that ends an expired hold does the work of `release`. */
-  const isOfExpiry = order.interruptedJob?.job === 'timed' || (order.mayHaveExpired === true && order.phase === 'held');
-  const hook = wasOvertaken || isOfExpiry ? 'release' : hookFor(suspect.hook, order.call);
+  const hook = wasOvertaken ? 'release' : suspectedHook;
   const moved = balances.howMuchMoved(account, order, hook, isCausedByCalls);
   if (wasOvertaken) return { order, hook, code: 'hooks/overtaken', moved };
   const hasUsedExpiredHold =

@@ -40,8 +40,8 @@ export class BalanceReader {
   private readonly driver: HooksDriver;
   /** The balance that was read last, without the expired holds that it still shows. */
   lastBalance: Balance | undefined;
-  /** Its three sums were right, and its `parts` were not. */
-  areOnlyPartsWrong = false;
+  /** What was wrong with that balance, although its three sums were right. */
+  otherWrongBooks: 'parts' | 'currency' | undefined;
   private readonly parts: RestingParts;
 
   constructor(driver: HooksDriver) {
@@ -80,12 +80,13 @@ export class BalanceReader {
     const expected = this.expectedBalanceOf(account);
     const expired = amountsOf(account, isExpiredHold);
     this.lastBalance = withoutExpiredHolds(found, expected, expired);
-    this.areOnlyPartsWrong = false;
+    this.otherWrongBooks = undefined;
     if (describeWrongBalance(this.lastBalance, expected) === undefined) {
       const ofParts = parts && this.parts.differenceIn(account, parts);
-      this.areOnlyPartsWrong = ofParts !== undefined;
-      if (ofParts === undefined) this.noteBooked(account);
-      return ofParts;
+      const ofOtherBooks = ofParts ?? (await accounts.changeOfSecondCurrency(account));
+      if (ofOtherBooks === undefined) this.noteBooked(account);
+      else this.otherWrongBooks = ofParts === undefined ? 'currency' : 'parts';
+      return ofOtherBooks;
     }
     const mayStillShow = expired.length === 0 || expected.free < 0 ? '' : ', or some expired holds still held';
     return `${describeWrongBalance(found, expected)}${mayStillShow}`;
@@ -104,7 +105,7 @@ export class BalanceReader {
   async isMoneyUnderWay(account: TestAccount): Promise<boolean> {
     const { calls } = this.driver.history;
     const [callsBefore, hadOpenCall] = [calls.length, hasOpenCall(account, calls)];
-    if ((await this.differenceIn(account)) === undefined || this.areOnlyPartsWrong) return false;
+    if ((await this.differenceIn(account)) === undefined || this.otherWrongBooks !== undefined) return false;
     /** A read that has raced with a call may show the account before that call or after it. */
     if (hadOpenCall || calls.slice(callsBefore).some(({ order }) => account.orders.has(order))) return false;
     const moves = [...account.orders].flatMap(([order, amount]) =>
@@ -160,7 +161,7 @@ export class BalanceReader {
   ): HookViolation['moved'] {
     const expected = this.expectedBalanceOf(account);
     const isOverdrawn = expected.free < 0;
-    if (this.areOnlyPartsWrong || (!isOverdrawn && !isCausedByCalls)) return undefined;
+    if (this.otherWrongBooks !== undefined || (!isOverdrawn && !isCausedByCalls)) return undefined;
     const wasRefused = order.money.state === 'none';
     const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
     return howMoneyMoved(hook, amount, this.lastBalance ?? expected, expected);

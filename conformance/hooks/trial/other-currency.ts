@@ -4,14 +4,12 @@
  * currency.
  */
 import { waitUntil } from '../../io/clock.ts';
-import { CURRENCY } from '../record/names.ts';
+import { CURRENCY, OTHER_CURRENCY } from '../record/names.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { RULE_OF_HOOK } from '../record/violation.ts';
 import { fundsTakingHook } from './competitor.ts';
 import type { HooksTrial } from './trial.ts';
 
-/** No rate of exchange makes a yen worth a cent to the last digit of an amount. */
-const OTHER_CURRENCY = 'JPY';
 const USUAL_AMOUNT = 1_901;
 
 /** Places one such order. Returns false if the ledger cannot show the debit, as it has no balance `free`, or if its acts have no currency. */

@@ -72,8 +72,8 @@ export type Circumstances = {
   readonly needs?: 'another replica';
   /** The response of the interrupted call, or else of the blamed hook's last call. */
   readonly response?: string;
-  /** The payer's three sums are right. What is wrong is the invariant `always`, the sum `received`, or the `parts` of the balance. */
-  readonly books?: 'always' | 'received' | 'parts';
+  /** The payer's three sums are right. What is wrong is the invariant `always`, the sum `received`, the `parts` of the balance, or the balance in another `currency`. */
+  readonly books?: 'always' | 'received' | 'parts' | 'currency';
   /** How much money the blamed hook has moved, if the books show that. */
   readonly moved?: 'too much' | 'too little' | 'another amount' | 'more than the funds' | 'a new reservation';
   /**

@@ -35,6 +35,8 @@ const ROWS: readonly (readonly [symptoms: readonly Symptom[], when: When, fix: s
     'let each hook read the state of `key` and the funds from the primary. A replica may serve only what no hook changes'],
   [['look-up-lags'], { after: ['concurrent lookups'] },
     'let lookup read the store anew each time: cache only "done", and end the transaction of each read, so that no pooled connection keeps an old snapshot'],
+  [BALANCE, { books: ['currency'] },
+    'let each statement that changes a balance name the currency beside the account. If an account can have only one currency, let `ledger.open` throw for a second one'],
   [BALANCE, { books: ['parts'] },
     'store with each hold how much it has taken from each part, and let release give exactly that back to each'],
   [BALANCE, { books: ['received'], after: NO_FAULT_OR_RACE },

@@ -82,10 +82,11 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, fix?: string])[]
     `repair the request of {hook}, and let it understand each final reply, also that to a repeat; docs/hooks.md says how each response is written. ${IF_OPEN}`],
 ];
 
-/** The payer's three sums are right. A job may have done the harm, so only the last headline names a hook. */
+/** The payer's three sums are right. A job may have done the harm, so the first two headlines name no hook. */
 const HARMS_OF_OTHER_BOOKS = {
   always: 'the books break the invariant `always`',
   received: 'the payees have received another sum than was paid',
+  currency: 'the hook {hook} also changes the balance of the account in another currency',
   parts: 'the hook {hook} gives money back to another part of the balance',
 };
 

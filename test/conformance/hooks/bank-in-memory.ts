@@ -17,6 +17,8 @@ interface Hold {
 
 const newBooks = () => ({
   accounts: new Map<string, { cash: number; bonus: number }>(),
+  /** The balances in yen, by account. Only a bank with a trait about currencies has any. */
+  yen: new Map<string, number>(),
   holds: new Map<string, Hold>(),
   received: 0,
   reserves: 0,
@@ -32,6 +34,7 @@ export function bankWith(...traits: string[]) {
       0,
     );
   const isPayment = ({ state }: Hold) => state === 'paid' || state === 'refunded';
+  const hasYen = traits.some((trait) => trait.includes('currenc'));
   const settlesLate = traits.some((trait) => trait.includes('settle'));
 
   const createHooks: CreateHooks = ({ dataDir }) => {
@@ -48,6 +51,9 @@ export function bankWith(...traits: string[]) {
       const wallet = walletOf(hold.account);
       wallet.bonus += toBonus;
       wallet.cash += hold.amount - toBonus;
+      const yen = books.yen.get(hold.account);
+      if (yen !== undefined && has(`${state === 'expired' ? 'the sweep' : 'a release'} credits every currency`))
+        books.yen.set(hold.account, yen + hold.amount);
       hold.state = state;
     }
     function everyHour() {
@@ -92,7 +98,8 @@ export function bankWith(...traits: string[]) {
           (has('a daily limit') || has('post counts its hold twice')) && spentToday(account) + amount > 600_000;
         const isTooSmall = has('a least amount') && amount < 50;
         const isRefusedByChance = has('refuses a round amount once') && amount % 500 === 0 && books.reserves++ === 0;
-        if (act.currency !== 'EUR' || wallet.cash + wallet.bonus < amount) return 'refused';
+        const ofOtherCurrency = has('the funds of all currencies count') ? (books.yen.get(account) ?? 0) : 0;
+        if (act.currency !== 'EUR' || wallet.cash + wallet.bonus + ofOtherCurrency < amount) return 'refused';
         if (isOverLimit || isTooSmall || isRefusedByChance) return 'refused';
         const fromBonus = Math.min(wallet.bonus, amount);
         wallet.bonus -= fromBonus;
@@ -165,9 +172,14 @@ export function bankWith(...traits: string[]) {
     wallet.cash += Math.ceil(amount / 2);
   };
   const ledger: Ledger = {
-    open: ({ funds, ...rest }) => deposit({ ...rest, amount: funds }),
+    open({ funds, ...rest }) {
+      if (rest.currency === 'EUR') return deposit({ ...rest, amount: funds });
+      if (!hasYen || has('one currency for each account')) throw new Error('the account exists');
+      booksIn(rest.dataDir).yen.set(rest.account, funds);
+    },
     deposit,
-    balance({ dataDir, account }) {
+    balance({ dataDir, account, currency }) {
+      if (hasYen && currency !== 'EUR') return { free: booksIn(dataDir).yen.get(account) ?? 0 };
       const { cash = 0, bonus = 0 } = booksIn(dataDir).accounts.get(account) ?? {};
       const [held, paid] = [
         sumOf(dataDir, account, ({ state }) => state === 'held'),

@@ -21,6 +21,19 @@ test('a right bank passes, and meets every pair of values', async () => {
   expect(result.unseen.join()).not.toContain('ledger.received');
 });
 
+test.each(['several currencies', 'one currency for each account'])('a bank with %s passes', async (trait) => {
+  const { exitCode, text } = await tested([trait]);
+  expect(exitCode, text).toBe(0);
+});
+
+test('a ledger that reads the same funds in any currency gets no second balance', async () => {
+  const { createHooks, ledger } = bankWith();
+  const currencies = new Set<string>();
+  const open: typeof ledger.open = (fields) => currencies.add(fields.currency) && ledger.open(fields);
+  await runConformance('hooks', createHooks, { ledger: { ...ledger, open }, cases: ['hooks-repeats'] });
+  expect([...currencies]).toEqual(['EUR']);
+});
+
 test.each(['a daily limit', 'a least amount'])(
   'a bank with %s passes, and the pairs that it declines are not tested',
   KNOWN,
@@ -38,6 +51,9 @@ test.each([
   ['refuses a round amount once', 'repeats', 'reserve hooks/refused-without-reason', {}, undefined],
   ['a late post pays a refunded order', 'repeats', 'post hooks/wrong-balance', { after: 'repeat' }, 3],
   ['a release turns bonus into cash', 'repeats', 'release hooks/wrong-balance', { books: 'parts' }, 2],
+  ['a release credits every currency', 'repeats', 'release hooks/wrong-balance', { books: 'currency' }, 2],
+  ['the sweep credits every currency', 'time', 'release hooks/wrong-balance', { books: 'currency' }, 11],
+  ['the funds of all currencies count', 'repeats', 'reserve hooks/wrong-balance', { moved: 'more than the funds' }, 1],
   ['the payee gains a cent of large payments', 'repeats', 'post hooks/wrong-balance', { books: 'received' }, 2],
   ['a refund is not taken from the payee', 'repeats', 'reverse hooks/wrong-balance', { books: 'received' }, 3],
   ['the sweep credits one page', 'time', 'release hooks/wrong-balance', { after: 'many orders', control: 'passed' }, 4],
