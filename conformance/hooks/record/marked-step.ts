@@ -2,8 +2,9 @@
  * Chooses the step that a report marks. If a response is wrong, that is the response. If the books are wrong, it is the first of these that exists:
  *
  * 1. A write by which the stopped call differs from the control run in what has lasted: one too many, or else a missing one.
- * 2. The last lasting write to the balance since that was seen to be right. In a lost update, that write has another value than in the control run.
- * 3. The fault, the wait or the kill.
+ * 2. For a hold that has ended early, the write that has set its end, if the job has gone by that.
+ * 3. The last lasting write to the wrong books since those were seen to be right. In a lost update, that write has another value than in the control run.
+ * 4. The fault, the wait or the kill.
  *
  * A statement's field `owned` has its orders and its call, and `namedBy` says whether a key or an account has led to those orders. A statement `isLasting` if
  * it has changed rows and was committed. The trace's `wasRightAt` is when the balance was last seen to be right.
@@ -13,7 +14,7 @@ import { isPostOfReleasedKey } from './calls.ts';
 import type { HookCounterexample } from './counterexample.ts';
 import { callOfStep, isStatement, type ReportStep } from './report-step.ts';
 import { type StatementStep, wasInterrupted } from './statement-steps.ts';
-import { isWrite, valuesIn } from './statements.ts';
+import { hasFailed, isWrite, valuesIn } from './statements.ts';
 import { orderOfEvent, type TraceEvent } from './trace.ts';
 import type { ViolationCode } from './violation.ts';
 
@@ -39,9 +40,8 @@ function mayConcernAccount(step: ReportStep, { order }: HookCounterexample): boo
 /** The calls that follow a wait only show that the hold has ended, unless they have touched that hold themselves. */
 function mayHaveEndedHold(step: ReportStep): boolean {
   const called = callOfStep(step);
-  if (called === undefined) return true;
-  if (!isStatement(step) || step.owned.namedBy !== 'key') return false;
-  return step.owned.orders.some((order) => order !== called.order && order.phase === 'held');
+  if (!isStatement(step) || step.owned.namedBy !== 'key') return called === undefined;
+  return step.owned.orders.some((order) => order !== called?.order && order.phase === 'held');
 }
 
 /** A statement with several tables does not tell which of them has the key. */
@@ -105,7 +105,31 @@ function differenceFromControl(
     lastingLike(ofStopped.slice(0, ofStopped.indexOf(write)), write) === 0;
   const tooMany = ofStopped.filter((write) => write.isLasting && surplusOf(write) > 0 && isFirstOfItsText(write));
   const missing = ofStopped.filter((write) => !write.isLasting && surplusOf(write) < 0);
-  return likeliestChange(tooMany, statements) ?? missing[0];
+  /** If the call has gone on to its COMMIT after an error, the mistake is where that error was caught. */
+  const isSwallowed = ({ owned: { statement: failed } }: StatementStep): boolean =>
+    hasFailed(failed) &&
+    statements.some(
+      ({ owned: { statement } }) => statement.kind === 'commit' && statement.transaction === failed.transaction,
+    );
+  return likeliestChange(tooMany, statements) ?? missing.find(isSwallowed) ?? missing[0];
+}
+
+/** The usual names of a column that has the end of a hold. */
+const END_OF_HOLD = /\w*(expires|expiry|expiration|until|deadline|ends_?at)\w*/i;
+
+/** Returns the write of `reserve` to the column by which a later statement has found the hold to be over. */
+function writeThatSetEnd(statements: readonly StatementStep[], found: HookCounterexample): StatementStep | undefined {
+  if (found.violation.code !== 'hooks/hold-ends-early') return undefined;
+  const ofHold = statements.filter(({ owned }) => owned.orders.some((order) => order === found.order));
+  const { ofReserve = [], later = [] } = Object.groupBy(ofHold, ({ owned }) =>
+    owned.called?.hook === 'reserve' ? 'ofReserve' : 'later',
+  );
+  return ofReserve.findLast(({ isLasting, owned }) => {
+    const [column] = END_OF_HOLD.exec(owned.statement.shape) ?? [];
+    const comparesColumn = ({ owned: { statement } }: StatementStep): boolean =>
+      new RegExp(`\\bwhere\\b.*\\b${column}\\W? ?<`, 'i').test(statement.shape);
+    return isLasting && column !== undefined && later.some(comparesColumn);
+  });
 }
 
 /** A right balance says nothing about the other books. And while a hold has expired, several balances are right, of which a wrong sweep may leave one. */
@@ -114,6 +138,14 @@ function lastTimeSurelyRight({ violation, trace, order }: HookCounterexample): n
   const lastWait = trace.events.findLast((event) => event.type === 'note' && event.kind === 'timer');
   const doubts = [violation.books === undefined ? undefined : lastCall, order?.mayHaveExpired ? lastWait : undefined];
   return Math.min(trace.wasRightAt, ...doubts.map((event) => event?.at ?? Infinity));
+}
+
+/** True for a write that adds an amount somewhere, and does not name the payer's account. */
+function mayBeOfPayee(step: StatementStep, { order }: HookCounterexample): boolean {
+  const values = valuesIn(step.owned.contents).map(({ value }) => value ?? '');
+  const addsAmount = isRelativeUpdate(step) || (step.owned.statement.kind === 'write' && values.some(Number));
+  const payer = order?.accountId;
+  return addsAmount && (payer === undefined || !values.some((value) => value.includes(payer)));
 }
 
 /** Returns the step that has most probably made the books wrong, among those since they were last right. A probe (a post of a released key) never counts. */
@@ -131,10 +163,12 @@ function stepThatHasChangedBooks(steps: readonly ReportStep[], found: HookCounte
   /** A fault whose `effect` is not `now` has kept the statement from the store, or has delayed it. */
   const lost = statements.findLast(({ owned: { statement } }) => statement.fault && statement.fault.effect !== 'now');
   const changes = statements.filter(({ isLasting }) => isLasting);
+  const ofPayees = changes.filter((step) => violation.books === 'received' && mayBeOfPayee(step, found));
   const isMoneyMissing = violation.moved === 'too little';
   return (
     (isMoneyMissing ? lost : undefined) ??
     suspects.findLast((step) => step.type === 'request' && step.kind === 'effect') ??
+    ofPayees[0] ??
     likeliestChange(changes, steps.filter(isStatement)) ??
     lost ??
     (violation.code === 'hooks/hold-ends-early' ? suspects.findLast(isWaitOrKill) : undefined)
@@ -153,6 +187,7 @@ export function markedStepOf(
   if (!OF_BOOKS.includes(found.violation.code)) return events.at(-1);
   return (
     differenceFromControl(steps.filter(isStatement), found) ??
+    writeThatSetEnd(steps.filter(isStatement), found) ??
     stepThatHasChangedBooks(steps, found) ??
     events.findLast((event) => mayConcernAccount(event, found)) ??
     events.at(-1)

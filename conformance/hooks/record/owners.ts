@@ -9,7 +9,7 @@
  *     UPDATE accounts … WHERE name = 'account-1'     reserve, since its transaction began before the release
  *
  * A statement without any name belongs to no order, whenever it has come. A job may run while a call is open, so a transaction belongs to no
- * call if a job is known to send the same statements. And a lookup asks for a key, so it gets no transaction that has only an account.
+ * call if a job is known to send the same statements, unless it is all that the call can have done. And a lookup asks for a key, so it gets no transaction that has only an account.
  */
 import { isDefinite } from './calls.ts';
 import type { CallRecord, Order } from './facts.ts';
@@ -103,6 +103,15 @@ function senderOf(
   return best?.length === 1 ? best[0] : undefined;
 }
 
+/** True if the transaction lies within the call, and no other one has named the call's order meanwhile. */
+function isAllWorkOf(called: CallRecord, { transaction }: StatementRecord, all: readonly Named[]): boolean {
+  const isOfOther = ({ statement, orders }: Named): boolean =>
+    statement.transaction !== transaction && isForAnyOf(orders, called) && wasOpenAt(called, statement.beganAt);
+  return (
+    [transaction.beganAt, transaction.endedAt ?? 0].every((time) => wasOpenAt(called, time)) && !all.some(isOfOther)
+  );
+}
+
 /** Returns the statements with their orders and calls, in the order of their arrival. */
 export function withOrdersAndCalls(
   statements: readonly StatementRecord[],
@@ -119,7 +128,8 @@ export function withOrdersAndCalls(
     const { statement, orders, namedBy } = each;
     const concerns = (called: CallRecord): boolean => namedBy === undefined || isForAnyOf(orders, called);
     const isDuringCall = calls.some((called) => wasOpenAt(called, statement.beganAt) && concerns(called));
-    const called = namedBy === undefined || mayBeOfJob.has(each) ? undefined : senderOf(each, calls, paused);
+    const sender = namedBy === undefined ? undefined : senderOf(each, calls, paused);
+    const called = sender && (!mayBeOfJob.has(each) || isAllWorkOf(sender, statement, named)) ? sender : undefined;
     const owned = { ...each, isDuringCall, called };
     if (statement.wasHeld === true) paused.push(owned);
     return owned;

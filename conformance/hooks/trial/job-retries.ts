@@ -68,11 +68,11 @@ export class JobRetries {
     const { lastBalance } = this.balances;
     const release = [...account.orders.keys()].find((order) => openMovesOf(order).includes('release'));
     const abandoned = release && jobs.movesAllClocks ? await this.abandonedHoldLike(release) : undefined;
-    const hasJobRun = (await jobs.awaitRetry(hasMoved)) && (await hasMoved());
+    /** The expiry of a hold that a post has left moves the money too, but to the wrong place. */
+    const isRight = (await jobs.awaitRetry(hasMoved)) && (await this.balances.differenceIn(account)) === undefined;
     const isExpiry = abandoned !== undefined && (await abandoned.hasExpired());
-    if (hasJobRun && !isExpiry) jobs.areKnown = true;
-    /** The report is about the balance before the wait. */
-    if (isExpiry) this.balances.lastBalance = lastBalance;
+    if (isRight && !isExpiry) jobs.areKnown = true;
+    /** Without a job, the report is about the balance before the wait. */ else this.balances.lastBalance = lastBalance;
   }
 
   /**

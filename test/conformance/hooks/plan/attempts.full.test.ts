@@ -5,7 +5,7 @@ import pg from 'pg';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { type ConformanceOptions, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
-import { blamedIn, PROGRAMS } from '../run.ts';
+import { blamedIn, factsIn, PROGRAMS } from '../run.ts';
 
 const FILE = join(PROGRAMS, 'swept-wallet.mjs');
 const { SCHEMA } = await import(FILE);
@@ -52,6 +52,13 @@ test('a wrong sweep fails, although twenty statements of housekeeping come befor
     1,
     expect.stringMatching(/^hooks-time\.timed-job\./),
   ]);
+});
+
+test('the sweep of a hold that a post has left is taken for no job of that post', KNOWN, async () => {
+  const { result, text } = await tested('post swallows an error', ['hooks-post-statements']);
+  expect(blamedIn(result), text).toEqual(['post hooks/wrong-balance']);
+  expect(factsIn(result), text).not.toHaveProperty('job');
+  expect(text).toMatch(/^> .*UPDATE holds/m);
 });
 
 test(

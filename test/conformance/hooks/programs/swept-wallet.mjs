@@ -102,7 +102,8 @@ export function createHooks({ databaseUrls: { books, cache: cacheUrl }, dataDir 
         const isPaid =
           (hold?.state === 'held' && (await moved(db, 'pay', hold))) ||
           (hold?.state === 'expired' && (await moved(ofDebit, 'pay anew', hold)));
-        if (isPaid) await setState(db, key, 'posted');
+        const marking = isPaid ? setState(db, key, 'posted') : undefined;
+        await (BUG === 'post swallows an error' ? marking?.catch(() => {}) : marking);
         return isPaid ? 'done' : 'refused';
       }),
     release: ({ key }) =>

@@ -47,6 +47,60 @@ test('if no write is too many, the first one that is missing is marked', () => {
   expect(reportOf('a', true)[0]).toMatch(/^> .*UPDATE accounts.*undone later$/);
 });
 
+test('a failed write is marked if the call has gone on to its COMMIT', () => {
+  const control = scriptOf('a', false);
+  const script = new Script();
+  const order = script.order();
+  const end = script.call('post', order);
+  script.sql('a', 'BEGIN');
+  script.sql('a', DEBIT, { parameters: [ACCOUNT] });
+  script.sql('a', OUTBOX, { parameters: [order.key], fault: ERROR });
+  script.sql('a', 'COMMIT', { response: { kind: 'other', text: 'ROLLBACK' } });
+  end('done');
+  script.control = control.script.stepList(WRONG_BALANCE, control.order).steps.filter(isStatement);
+  expect(script.report(WRONG_BALANCE, order)).toContainEqual(expect.stringMatching(/^> .*INSERT INTO outbox/));
+});
+
+test.each([
+  ['expires_at < now()', /^> reserve.*INSERT INTO holds/],
+  ['created_at < $2', /^> background {2}UPDATE holds/],
+])('a sweep by "%s" that ends a hold early has its mark', (condition, marked) => {
+  const script = new Script();
+  const order = script.order();
+  const end = script.call('reserve', order);
+  script.sql('a', 'INSERT INTO holds (key, expires_at) VALUES ($1, now() + 900)', { parameters: [order.key] });
+  end('done');
+  script.history.add({ type: 'note', kind: 'timer', text: 'an hour passes', about: undefined });
+  script.sql('job', `UPDATE holds SET state = 0 WHERE key = $1 AND ${condition}`, { parameters: [order.key, '7'] });
+  const report = script.report({ hook: 'reserve', code: 'hooks/hold-ends-early' }, order);
+  expect(report).toContainEqual(expect.stringMatching(marked));
+});
+
+test('a release that sends the same statements as a sweep is named, if it has sent nothing else', () => {
+  const script = new Script();
+  const order = script.order();
+  const freeHold = (connection: string) =>
+    script.sql(connection, 'UPDATE holds SET state = 0 WHERE key = $1', { parameters: [order.key] });
+  script.call('reserve', order)('done');
+  freeHold('job');
+  const end = script.call('release', order);
+  freeHold('a');
+  end('done');
+  expect(script.report(WRONG_BALANCE, order)).toContainEqual(expect.stringMatching(/^> release.*UPDATE holds/));
+});
+
+test('a wrong sum of the payees marks the write to their books', () => {
+  const script = new Script();
+  const order = script.order();
+  const end = script.call('post', order);
+  script.sql('a', DEBIT, { parameters: [ACCOUNT] });
+  script.sql('a', 'INSERT INTO earnings VALUES ($1, $2)', { parameters: [order.key, '975'] });
+  script.sql('a', OUTBOX, { parameters: [order.key] });
+  end('done');
+  const report = script.report({ ...WRONG_BALANCE, books: 'received' }, order);
+  expect(report).toContainEqual(expect.stringMatching(/^> .*INSERT INTO earnings/));
+});
+
 test('without a control run, the write to the balance is marked, and not the outbox after it', () => {
   const script = new Script();
   const order = script.order();

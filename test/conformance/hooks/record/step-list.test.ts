@@ -77,13 +77,14 @@ test('a call is not named for a write after its response, although that transact
   expect(script.report(WRONG_BALANCE, order).join('\n')).toMatch(/background .*DELETE FROM holds/);
 });
 
-test('an open call is not named for a transaction that a job is known to send', () => {
+test('a call with work of its own is not named for a transaction that a job is known to send', () => {
   const script = new Script();
   const order = script.order();
   const settle = (): void => script.sql('job', 'DELETE FROM outbox WHERE key = $1', { parameters: [order.key] });
   script.call('reserve', order)('done');
   settle();
   const end = script.call('post', order);
+  script.sql('post', 'INSERT INTO outbox VALUES ($1)', { parameters: [order.key] });
   settle();
   end('done');
   const report = script.report(WRONG_BALANCE, order).join('\n');
