@@ -18,6 +18,8 @@ export interface CaseRow {
   readonly skipsTime?: boolean;
   /** The case may take much of the suite's time. If cases run in parallel, it begins early, so that the other workers do not wait for it at the end. */
   readonly isLong?: true;
+  /** The case finds many bugs within seconds, so no long case overtakes it. */
+  readonly isQuickToFail?: true;
 }
 
 /** Whether a run has this case. `named` has the ids that the user chose, if any. */

@@ -110,7 +110,8 @@ export async function runSideBySide(
   onResult: (testCase: CaseRow, result: CaseResult) => void,
 ): Promise<void> {
   const jobs = Math.max(lanes.length, jobsFor(options, progress.state, REAL_TIME_JOBS));
-  const inOrderOfStart = lanes.length === 0 ? cases : longFirst(cases);
+  const inOrderOfStart =
+    lanes.length === 0 ? cases : cases.toSorted((one, other) => beginsEarly(other) - beginsEarly(one));
   try {
     // `mapInWorkerPool` runs at most `jobs` cases at once. Each of its workers keeps to one lane.
     await mapInWorkerPool([...inOrderOfStart.entries()], jobs, async ([index, each], worker) => {
@@ -136,10 +137,7 @@ async function runOrSkip(
   );
 }
 
-const longFirst = (cases: readonly CaseRow[]): readonly CaseRow[] => [
-  ...cases.filter(({ isLong }) => isLong),
-  ...cases.filter(({ isLong }) => !isLong),
-];
+const beginsEarly = ({ isLong, isQuickToFail }: CaseRow): number => Number(isLong ?? isQuickToFail ?? false);
 
 /** Returns the copies of the target over which the cases are spread, or an empty list if all cases get the target itself. */
 export async function lanesFor(

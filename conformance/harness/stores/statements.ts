@@ -113,6 +113,7 @@ export type WritingRoutines = ReadonlySet<string>;
 /** One text may hold several statements. */
 const partsOf = (shape: string): readonly string[] => shape.split(/ ?; ?/);
 const callsRoutine = (shape: string, routines: WritingRoutines): boolean =>
+  routines.size > 0 &&
   [...shape.matchAll(/\b(\w+)["`]? ?\(/g)].some(([, name = '']) => routines.has(name.toLowerCase()));
 
 /** The kind of a text is the first of these that one of its statements has: commit, write, read, upkeep. */

@@ -142,6 +142,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   });
   const run = new HistoryRun(trial, history.history);
   await run.takeSteps(history.stepsBeforeWeeks);
+  const ordersBeforeAttempts = trial.driver.history.orders.length;
   /** Calls and jobs are interrupted before weeks pass, after which the hooks may rightly have stopped working. */
   if (gapOfWeeks === undefined && pastOrdersOf(trial) > 0) await interruptCallsOfExpiredHolds(trial, clock);
   const { hasJobWritten, givesHoldsBack } = run.waits;
@@ -151,6 +152,8 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
     trial.findings.gaps.add(WITHOUT_TIMED_JOBS);
   if (trial.makesAllAttempts && history.stepsBeforeWeeks < history.history.steps.length) {
     await compareAtEnd(trial);
+    /** Each wait costs two reads of every account, and those of the attempts have had their day. */
+    for (const order of trial.driver.history.orders.slice(ordersBeforeAttempts)) trial.money.ignoreAccountOf(order);
     await leaveOneReplica(trial);
     await run.takeSteps();
   }

@@ -39,7 +39,7 @@ export class OrderAges {
   noteExpiries(): void {
     const now = this.now();
     for (const [order, end] of this.holdEnds)
-      if (order.money.state === 'held' && !order.mayHaveExpired && now > end - ROUNDING_MS)
+      if (now > end - ROUNDING_MS && order.money.state === 'held' && !order.mayHaveExpired)
         this.history.add({ type: 'hold is over', order });
   }
 

@@ -76,6 +76,9 @@ const NOT_FOUND = 127;
 /** The data folder of every command that was started with one, by the tag of the command. */
 const dataDirs = new Map<ProcessTag, string>();
 
+/** The lowest number of a process that was started with each data folder. The processes before that one need not be read. */
+const firstPids = new Map<string, number>();
+
 /** Each is called before a process with a data folder starts. */
 export const START_LISTENERS = new Set<(dataDir: string, tag: ProcessTag) => void>();
 
@@ -102,6 +105,8 @@ export class Process {
     }
     const child = spawnShell(launch, tag);
     this.child = child;
+    if (dataDir !== undefined && child.pid !== undefined)
+      firstPids.set(dataDir, Math.min(child.pid, firstPids.get(dataDir) ?? Infinity));
     if (kind === 'script') this.detach();
     /** Writing to a process that has ended fails; its end is reported by `exited`. */
     child.stdin?.on('error', () => {});
@@ -250,12 +255,13 @@ export async function runScript(command: string, withinMs: number): Promise<Exit
 
 /** The running processes that have this data folder. */
 export const processesOfDataDir = (dataDir: string): readonly number[] =>
-  findTaggedProcesses((tag) => dataDirs.get(tag) === dataDir);
+  findTaggedProcesses((tag) => dataDirs.get(tag) === dataDir, firstPids.get(dataDir));
 
 /** Kills what is left of all processes whose data folder's path begins with `folder`. That takes in `/x/10` for `/x/1`. */
 export function killLeftoverProcesses(folder: string): void {
   const tags = new Set([...dataDirs].flatMap(([tag, dataDir]) => (dataDir.startsWith(folder) ? [tag] : [])));
   for (const tag of tags) dataDirs.delete(tag);
+  for (const dataDir of firstPids.keys()) if (dataDir.startsWith(folder)) firstPids.delete(dataDir);
   if (tags.size > 0) killUntilNoneFound(() => findTaggedProcesses((tag) => tags.has(tag)));
   for (const tag of tags) killGroup(tag);
 }

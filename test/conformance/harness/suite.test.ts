@@ -29,26 +29,30 @@ test('a resumed run starts no lanes for the cases that are in its journal', asyn
 });
 
 test.each([
-  ['with lanes', 2, 'case-6'],
-  ['without lanes', 0, 'case-1'],
-])('a long case begins first only in lanes, and the results keep their order (%s)', async (_, laneCount, second) => {
-  const target = inProcessTarget('a target', async () => ({ handle: async () => ({}) }));
-  const ids = Array.from({ length: 10 }, (_, index) => `case-${index}`);
-  const role = defineRole({
-    ...TOY,
-    cases: ids.map((id) => ({
-      id,
-      title: '',
-      clauses: ['RULE'],
-      hint: '',
-      ...(id === 'case-6' && { isLong: true as const }),
-    })),
-    open: (options) => new EmptyTrial(options),
-    run: async (_, trial) => trial.check({ clause: 'RULE', ok: true, saw: 'one effect' }),
-    lanesOf: async () => new Array(laneCount).fill(target),
-  });
-  const begun: string[] = [];
-  const options = { target, version: 'test', responseTimeoutMs: 1_000, dataDir: () => '', level: 'MUST' } as const;
-  const { cases } = await runSuite(role, { ...options, onCaseStart: ({ id }) => begun.push(id) });
-  expect([begun[1], cases.map(({ id }) => id)]).toEqual([second, ids]);
-});
+  ['with lanes', 2, ['case-2', 'case-6']],
+  ['without lanes', 0, ['case-1', 'case-2']],
+])(
+  'in lanes, a long case begins before all but those that are quick to fail, and the results keep their order (%s)',
+  async (_, laneCount, next) => {
+    const target = inProcessTarget('a target', async () => ({ handle: async () => ({}) }));
+    const ids = Array.from({ length: 10 }, (_, index) => `case-${index}`);
+    const role = defineRole({
+      ...TOY,
+      cases: ids.map((id) => ({
+        id,
+        title: '',
+        clauses: ['RULE'],
+        hint: '',
+        ...(id === 'case-2' && { isQuickToFail: true as const }),
+        ...(id === 'case-6' && { isLong: true as const }),
+      })),
+      open: (options) => new EmptyTrial(options),
+      run: async (_, trial) => trial.check({ clause: 'RULE', ok: true, saw: 'one effect' }),
+      lanesOf: async () => new Array(laneCount).fill(target),
+    });
+    const begun: string[] = [];
+    const options = { target, version: 'test', responseTimeoutMs: 1_000, dataDir: () => '', level: 'MUST' } as const;
+    const { cases } = await runSuite(role, { ...options, onCaseStart: ({ id }) => begun.push(id) });
+    expect([begun.slice(1, 3), cases.map(({ id }) => id)]).toEqual([next, ids]);
+  },
+);
