@@ -11,6 +11,7 @@ import { sampleOf } from '../../search.ts';
 import { fixAfter } from '../../sentences.ts';
 import { isLeftOut } from '../left-out.ts';
 import { expectPinnedVerdict } from './pinned-verdicts.ts';
+import { testWithoutStories } from './without-stories.ts';
 
 const BATCH = 'hooks/packages';
 const read = (file: string) => JSON.parse(readFileSync(inCorpus(`${BATCH}/${file}`), 'utf8'));
@@ -40,6 +41,8 @@ for (const name of namesOf(plan.bugs).filter((each) => !isLeftOut(BATCH, each)))
   test(`${BATCH}/${name} is caught by ${caughtBy[name]}`, KNOWN, async () => {
     expectPinnedVerdict('packages', name, await replay(name));
   });
+
+testWithoutStories('packages', caughtBy, testProgram);
 
 test('a reserve that refuses and keeps a part of its seats is told to undo its writes', async () => {
   const { text } = await replay('seats/partial-hold-kept');

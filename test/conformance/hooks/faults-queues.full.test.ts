@@ -10,6 +10,7 @@ import { KNOWN } from '../../known.ts';
 import { searchRows } from '../../search.ts';
 import { expectPinnedVerdict } from './pinned-verdicts.ts';
 import { blamedIn } from './run.ts';
+import { testWithoutStories } from './without-stories.ts';
 
 const BATCH = 'hooks/queues';
 const RIGHT_DESIGN_MS = 3_600_000;
@@ -47,6 +48,8 @@ for (const [name, id] of Object.entries(caughtBy))
     const run = await testProgram(name, { cases: [...new Set(['hooks-plain', id])], maxFailures: 1 });
     expectPinnedVerdict('queues', name, run);
   });
+
+testWithoutStories('queues', caughtBy, testProgram);
 
 /** A skip leaves the next sweep of BullMQ in Redis, where it is due long after the real time. */
 test(

@@ -7,6 +7,7 @@ import { searchRows } from '../../search.ts';
 import { CAUGHT_BY, FAULTY_HOOKS, type Hooks, hooksBlamedIn, testHooks } from './model-written-hooks.ts';
 import { expectPinnedVerdict } from './pinned-verdicts.ts';
 import { CASE_IDS } from './shares.ts';
+import { testWithoutStories } from './without-stories.ts';
 
 /** A fault of the batch `blind` is in one hook, and no other hook may be blamed. In the other batches the first failure counts. */
 async function expectCaught(hooks: Hooks, options: ConformanceOptions): Promise<Conformance> {
@@ -30,6 +31,10 @@ export function testKnownFaults(name: string): void {
       expect(CASE_IDS, 'the cases of the default run').toContain(id);
       expectPinnedVerdict(name, hooks.name, await expectCaught(hooks, { cases: [id] }));
     });
+
+  const byName = new Map(faulty.map((hooks) => [hooks.name, hooks]));
+  const caughtBy = Object.fromEntries(faulty.map((hooks) => [hooks.name, CAUGHT_BY.of(hooks)]));
+  testWithoutStories(name, caughtBy, (fault, options) => testHooks(byName.get(fault) as Hooks, options));
 
   test.each(searchRows(faulty))('$name is caught at its hook by the default run', async (hooks) => {
     await expectCaught(hooks, {});

@@ -8,6 +8,7 @@ import { notTested } from '../../../../conformance/hooks/not-tested.ts';
 import { learntSchema } from '../../../../conformance/hooks/record/learnt.ts';
 import { inCorpus } from '../../../corpus.ts';
 import { CASE_IDS } from '../shares.ts';
+import { NEED_STORY } from '../without-stories.ts';
 
 const OWN_FILES: Backends = { hasStore: false, sendsRequests: false };
 const REQUESTS: Backends = { hasStore: false, sendsRequests: true };
@@ -83,6 +84,7 @@ test('the figures state the share that the records give', () => {
   expect(page('explanation/figures.md')).toContain(
     `at least ${caught} of ${FAULTS.length}, and the whole suite ${caughtByWhole}`,
   );
+  expect(page('explanation/figures.md')).toContain(`catch ${caughtByWhole - NEED_STORY.length} without`);
 });
 
 test('the selection names only cases that exist', () => {
