@@ -147,7 +147,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   if (gapOfWeeks === undefined && pastOrdersOf(trial) > 0) await interruptCallsOfExpiredHolds(trial, clock);
   const { hasJobWritten, givesHoldsBack } = run.waits;
   if (hasJobWritten && trial.canReserve && trial.driver.accounts !== undefined)
-    await tryFaultsInTimedJobs(trial, clock, givesHoldsBack && !trial.received.isLate);
+    await tryFaultsInTimedJobs(trial, clock, givesHoldsBack);
   else if (hasJobWritten || (givesHoldsBack && trial.driver.fixture.stores.length === 0))
     trial.findings.gaps.add(WITHOUT_TIMED_JOBS);
   if (trial.makesAllAttempts && history.stepsBeforeWeeks < history.history.steps.length) {
