@@ -14,7 +14,7 @@ import { isPostOfReleasedKey } from './calls.ts';
 import type { HookCounterexample } from './counterexample.ts';
 import { callOfStep, isStatement, type ReportStep } from './report-step.ts';
 import { type StatementStep, wasInterrupted } from './statement-steps.ts';
-import { hasFailed, isWrite, valuesIn } from './statements.ts';
+import { hasChangedRows, hasFailed, isWrite, valuesIn } from './statements.ts';
 import { orderOfEvent, type TraceEvent } from './trace.ts';
 import type { ViolationCode } from './violation.ts';
 
@@ -140,17 +140,28 @@ function lastTimeSurelyRight({ violation, trace, order }: HookCounterexample): n
   return Math.min(trace.wasRightAt, ...doubts.map((event) => event?.at ?? Infinity));
 }
 
-/** True for a write that adds an amount somewhere, and does not name the payer's account. */
-function mayBeOfPayee(step: StatementStep, { order }: HookCounterexample): boolean {
-  const values = valuesIn(step.owned.contents).map(({ value }) => value ?? '');
-  const addsAmount = isRelativeUpdate(step) || (step.owned.statement.kind === 'write' && values.some(Number));
+/** Returns a call's write that has found no row, or else the first that adds an amount somewhere. Neither names the payer's account. */
+function writeForPayee(statements: readonly StatementStep[], { order }: HookCounterexample): StatementStep | undefined {
+  const valuesOf = ({ owned }: StatementStep) => valuesIn(owned.contents).map(({ value }) => value ?? '');
   const payer = order?.accountId;
-  return addsAmount && (payer === undefined || !values.some((value) => value.includes(payer)));
+  const writes = statements.filter(
+    (step) => isWrite(step.owned.statement) && (payer === undefined || !valuesOf(step).join().includes(payer)),
+  );
+  const addsAmount = (step: StatementStep): boolean =>
+    isRelativeUpdate(step) || (step.owned.statement.kind === 'write' && valuesOf(step).some(Number));
+  return (
+    writes.find(({ owned }) => owned.called !== undefined && !hasChangedRows(owned.statement)) ??
+    writes.find((step) => step.isLasting && addsAmount(step))
+  );
 }
 
 /** Returns the step that has most probably made the books wrong, among those since they were last right. A probe (a post of a released key) never counts. */
 function stepThatHasChangedBooks(steps: readonly ReportStep[], found: HookCounterexample): ReportStep | undefined {
   const { violation } = found;
+  /** The sum of the payees is read only long after a job was stopped, and that job's writes may name no order. */
+  const mayBeOfJob = violation.books === 'received' && found.order?.interruptedJob !== undefined;
+  const stopped = steps.filter(isStatement).findLast(({ owned }) => mayBeOfJob && wasInterrupted(owned.statement));
+  if (stopped !== undefined) return stopped;
   const since = lastTimeSurelyRight(found);
   const suspects = steps.filter((step) => {
     const called = callOfStep(step);
@@ -163,12 +174,11 @@ function stepThatHasChangedBooks(steps: readonly ReportStep[], found: HookCounte
   /** A fault whose `effect` is not `now` has kept the statement from the store, or has delayed it. */
   const lost = statements.findLast(({ owned: { statement } }) => statement.fault && statement.fault.effect !== 'now');
   const changes = statements.filter(({ isLasting }) => isLasting);
-  const ofPayees = changes.filter((step) => violation.books === 'received' && mayBeOfPayee(step, found));
   const isMoneyMissing = violation.moved === 'too little';
   return (
     (isMoneyMissing ? lost : undefined) ??
     suspects.findLast((step) => step.type === 'request' && step.kind === 'effect') ??
-    ofPayees[0] ??
+    (violation.books === 'received' ? writeForPayee(statements, found) : undefined) ??
     likeliestChange(changes, steps.filter(isStatement)) ??
     lost ??
     (violation.code === 'hooks/hold-ends-early' ? suspects.findLast(isWaitOrKill) : undefined)

@@ -29,7 +29,7 @@ export interface TracedRepeat extends Pick<Trace, 'events' | 'statements' | 'cal
   readonly hasFailedToo: boolean;
 }
 
-/** `caller` is the line that has called the function, if other lines call it too. */
+/** `caller` is the line that has called the function, if other lines call it too, or if no hook has. It then tells which job has run. */
 export type TracedLine = SourceLine & { readonly caller?: SourceLine };
 
 /** A line that sends this many different statements for this many callers is a helper, such as `query(sql)`. Its callers say more. */
@@ -114,7 +114,9 @@ export function tracedSourcesOf(
   /** Returns the stacks that the step may have had. */
   function stacksLike({ hook, shape, shapeBefore, frames }: Sent): readonly (readonly SourceLine[])[] {
     if (frames !== undefined) return [frames];
-    const ofHook = (byShape.get(shape) ?? []).filter((sample) => hook === undefined || sample.hook === hook);
+    const ofShape = byShape.get(shape) ?? [];
+    const ofSender = ofShape.filter((sample) => sample.hook === hook);
+    const ofHook = hook === undefined && ofSender.length === 0 ? ofShape : ofSender;
     const alike = ofHook.filter((sample) => shapeBefore === undefined || sample.shapeBefore === shapeBefore);
     return stacksOf(alike.length === 0 && repeat.hasFailedToo ? ofHook : alike);
   }
@@ -124,7 +126,8 @@ export function tracedSourcesOf(
     if (line === undefined) return undefined;
     const [caller, ...others] = callersOf(line, stacks);
     const isShared = callersOf(line, stacksOf(byShape.get(own.shape) ?? [])).length > 1;
-    return isShared && caller !== undefined && others.length === 0 ? { ...line, caller } : line;
+    const saysMore = isShared || own.hook === undefined;
+    return saysMore && caller !== undefined && others.length === 0 ? { ...line, caller } : line;
   }
   const sent = sentIn(trace);
   return new Map(

@@ -89,16 +89,32 @@ test('a release that sends the same statements as a sweep is named, if it has se
   expect(script.report(WRONG_BALANCE, order)).toContainEqual(expect.stringMatching(/^> release.*UPDATE holds/));
 });
 
-test('a wrong sum of the payees marks the write to their books', () => {
+test.each([
+  [1, /^> .*INSERT INTO earnings/],
+  [0, /^> .*DELETE FROM pending/],
+])('a wrong sum of the payees marks the write to their books, if a later one changes %i rows', (rowCount, marked) => {
   const script = new Script();
   const order = script.order();
   const end = script.call('post', order);
   script.sql('a', DEBIT, { parameters: [ACCOUNT] });
   script.sql('a', 'INSERT INTO earnings VALUES ($1, $2)', { parameters: [order.key, '975'] });
+  const response = { kind: 'other', text: '', rowCount } as const;
+  script.sql('a', 'DELETE FROM pending WHERE key = $1', { parameters: [order.key], response });
   script.sql('a', OUTBOX, { parameters: [order.key] });
   end('done');
   const report = script.report({ ...WRONG_BALANCE, books: 'received' }, order);
-  expect(report).toContainEqual(expect.stringMatching(/^> .*INSERT INTO earnings/));
+  expect(report).toContainEqual(expect.stringMatching(marked));
+});
+
+test('a wrong sum of the payees marks the stopped write of a job, although calls have followed', () => {
+  const script = new Script();
+  const order = script.order();
+  script.call('reserve', order)('done');
+  script.history.add({ type: 'job interrupted', order, job: { job: 'timed', after: 'error', hasRivalOfKey: false } });
+  script.hold('job', 'UPDATE payees SET n = n + 5')();
+  script.call('release', order)('done');
+  const report = script.report({ ...WRONG_BALANCE, books: 'received' }, order);
+  expect(report).toContainEqual(expect.stringMatching(/^> .*UPDATE payees/));
 });
 
 test('without a control run, the write to the balance is marked, and not the outbox after it', () => {

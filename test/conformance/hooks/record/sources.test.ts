@@ -110,3 +110,16 @@ test('a helper for all statements is passed over', () => {
     ),
   ).toEqual([1, 2, 2]);
 });
+
+test('the statement of a job names its caller, and not that of a hook which shares the function', () => {
+  const script = new Script();
+  const order = call(script, 'reserve', []);
+  script.sql('job', A, { parameters: [order.key] });
+  const trace = traceOf(script.history, order);
+  const stepList = script.stepList({ hook: 'release', code: 'hooks/wrong-balance' }, order, trace);
+  const factsBefore = script.history.facts.length;
+  const repeated = call(script, 'release', [[A, 10, 20]]);
+  script.sql('job', A, { parameters: [repeated.key], frames: [10, 30].map((line) => ({ file: 'pay.ts', line })) });
+  const sources = tracedSourcesOf(stepList, trace, { ...traceSince(script.history, factsBefore), hasFailedToo: true });
+  expect(markedLineOf(stepList, sources)).toMatchObject({ line: 10, caller: { line: 30 } });
+});
