@@ -1,7 +1,22 @@
 /** Gives the functions of a vendor's `ledger` the data folder and the URLs of one fixture (`setting`), so that their callers pass only an account. */
 import type { BooksSetting, Ledger } from '../../harness/hooks-options.ts';
 import { CURRENCY } from '../record/names.ts';
-import type { AccountId, BoundLedger } from './accounts.ts';
+
+export type AccountId = string | number;
+
+/**
+ * The user's `ledger`, with the data folder and the URLs of one running copy of the hooks filled in. `maxFunds` limits the funds of an account, and
+ * `pastOrders` the number of payments in `hooks-many-orders`.
+ */
+export interface BoundLedger {
+  readonly maxFunds?: number | undefined;
+  readonly pastOrders?: number | undefined;
+  open(account: AccountId, funds: number, currency?: string): Promise<unknown>;
+  balance(account: AccountId, currency?: string): Promise<unknown>;
+  readonly deposit?: ((account: AccountId, amount: number) => Promise<unknown>) | undefined;
+  readonly received?: (() => Promise<unknown>) | undefined;
+  act(account: AccountId, amount: number, currency?: string): unknown;
+}
 
 /** `run` runs the vendor's functions. `sample` has the further fields that the act of a file needs. */
 export function boundLedger(

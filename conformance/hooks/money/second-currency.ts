@@ -5,7 +5,7 @@
 import { waitUntil } from '../../io/clock.ts';
 import { OTHER_CURRENCY } from '../record/names.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
-import type { AccountId, BoundLedger } from './accounts.ts';
+import type { AccountId, BoundLedger } from './bound-ledger.ts';
 import { parseLedgerBalance } from './ledger-results.ts';
 
 const FUNDS = 1;

@@ -8,7 +8,8 @@ import { preciseTime, sleep, waitUntil, within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { summarizeThrown, thrownText } from '../../io/thrown.ts';
 import { HOOK_TIMEOUT_MS, MAX_LAG_MS } from '../record/retries.ts';
-import { type AccountId, type Accounts, newAccount, type TestAccount } from './accounts.ts';
+import { type Accounts, newAccount, type TestAccount } from './accounts.ts';
+import type { AccountId } from './bound-ledger.ts';
 
 const USUAL_AMOUNT = 5_000;
 /** A deposit that has taken so much longer than usual is taken to wait for a lock of the paused call. */
