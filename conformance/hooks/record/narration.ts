@@ -86,10 +86,10 @@ function senderOf({ owned, isOfTopUp }: StatementStep, connections: object[]): s
 }
 
 /** A write without such a remark has lasted. */
-function fateOf({ owned: { statement }, isLasting, isBesideTransaction }: StatementStep): string {
+function fateOf({ owned: { statement }, isLasting, isUndone, isBesideTransaction }: StatementStep): string {
   if (isLasting) return isBesideTransaction ? ', COMMITTED outside the open transaction' : '';
   if (!hasChangedRows(statement)) return '';
-  return statement.transaction.endedAt === undefined ? ', not committed' : ', undone later';
+  return isUndone ? ', undone later' : ', not committed';
 }
 
 function lineOfStatement(step: StatementStep, style: StatementStyle, connections: object[]): Line {

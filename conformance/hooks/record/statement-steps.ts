@@ -13,7 +13,14 @@
  */
 import type { NamesOfOrders } from './names.ts';
 import { type OwnedStatement, wasOpenAt, withOrdersAndCalls } from './owners.ts';
-import { hasChangedRows, hasCommitted, type StatementRecord, type Transaction, timeAmongSteps } from './statements.ts';
+import {
+  hasChangedRows,
+  hasCommitted,
+  type StatementRecord,
+  type Transaction,
+  timeAmongSteps,
+  undoneIn,
+} from './statements.ts';
 import { orderOfEvent, type Trace } from './trace.ts';
 
 export interface StatementStep {
@@ -22,15 +29,17 @@ export interface StatementStep {
   readonly owned: OwnedStatement;
   readonly begin?: OwnedStatement | undefined;
   readonly commit?: OwnedStatement | undefined;
-  /** The statement has changed rows, and its transaction has committed. */
+  /** The statement has changed rows, and its transaction has committed them. */
   readonly isLasting: boolean;
+  /** The trace shows a rollback of the statement. */
+  readonly isUndone: boolean;
   /** The statement has committed by itself, while its call had a transaction open on another connection. */
   readonly isBesideTransaction: boolean;
   readonly isOfTopUp: boolean;
 }
 
 /** Of the settings that a client sends, only these bear on what a transaction does. */
-const SETTING_THAT_MATTERS = /\b(savepoint|isolation|xa)\b/i;
+const SETTING_THAT_MATTERS = /\b(savepoint|rollback|isolation|xa)\b/i;
 
 /** Of equal transactions that name no order and come between calls, this many of the latest are kept. */
 const MOST_REPEATS = 2;
@@ -97,6 +106,7 @@ function stepsOfTransaction(
   const [first] = transaction;
   const isCommitted =
     first?.statement.transaction.isSingle === true || transaction.some(({ statement }) => hasCommitted(statement));
+  const undone = undoneIn(transaction.map(({ statement }) => statement));
   const isPlainBegin = first?.statement.kind === 'begin' && !wasInterrupted(first.statement) && transaction.length > 1;
   return transaction.slice(isPlainBegin ? 1 : 0).map((owned, index) => ({
     type: 'statement',
@@ -105,7 +115,8 @@ function stepsOfTransaction(
     isOfTopUp: isOfTopUp(owned, trace),
     isBesideTransaction: isBesideTransaction(owned, all),
     begin: isPlainBegin && index === 0 ? first : undefined,
-    isLasting: isCommitted && hasChangedRows(owned.statement),
+    isLasting: isCommitted && hasChangedRows(owned.statement) && !undone.includes(owned.statement),
+    isUndone: undone.includes(owned.statement),
   }));
 }
 

@@ -68,9 +68,31 @@ export function hasChangedRows(statement: StatementRecord): boolean {
   return isOpaque === true || reportsChangedRows(response) || hasReturnedRows(response);
 }
 
-/** PostgreSQL responds to the COMMIT of a failed transaction with ROLLBACK. */
-export const hasCommitted = (statement: StatementRecord): boolean =>
-  statement.kind === 'commit' && !hasFailed(statement) && statement.response?.text !== 'ROLLBACK';
+/** PostgreSQL responds to the COMMIT of a failed transaction with ROLLBACK. MySQL commits at a further BEGIN too, which its wire reports as `commit by BEGIN`. */
+export function hasCommitted(statement: StatementRecord): boolean {
+  const { kind, shape, wasHeld, sentAt, response } = statement;
+  const isCommit = kind === 'commit' || shape.startsWith('commit by ');
+  const isPaused = wasHeld === true && sentAt === undefined;
+  return isCommit && !isPaused && !hasFailed(statement) && response?.text !== 'ROLLBACK';
+}
+
+const SAVEPOINT = /^savepoint ["`]?([^"`;]+)/i;
+const ROLLBACK_TO_SAVEPOINT = /^rollback .*?\bto (?:savepoint )?["`]?([^"`;]+)/i;
+
+/** Returns the statements of one transaction that it has undone, by a rollback of the whole or to a savepoint. */
+export function undoneIn(transaction: readonly StatementRecord[]): readonly StatementRecord[] {
+  const hasEnded = transaction.some(
+    ({ kind, endedAt }) => (kind === 'commit' || kind === 'rollback') && endedAt !== undefined,
+  );
+  if (hasEnded && !transaction.some(hasCommitted)) return transaction;
+  return transaction.flatMap((statement, index) => {
+    const name = ROLLBACK_TO_SAVEPOINT.exec(statement.shape)?.[1];
+    if (name === undefined || hasFailed(statement)) return [];
+    const before = transaction.slice(0, index);
+    const savepoint = before.findLastIndex(({ shape }) => SAVEPOINT.exec(shape)?.[1] === name);
+    return savepoint < 0 ? [] : before.slice(savepoint);
+  });
+}
 
 /**
  * The moment at which a statement stands among the steps. A statement that has waited for a lock takes effect only when it ends. The end of

@@ -71,8 +71,13 @@ export class Script {
   /** Returns the steps that a report shows for this violation, with `>` before the marked one. */
   report(violation: Omit<HookViolation, 'saw'>, order: Order, isVerbose = false): readonly string[] {
     const stepList = this.stepList(violation, order);
-    const steps = scheduleOf(timelineOf({ stepList, orders: this.history.orders, canReverse: false, isVerbose }));
-    return stepList.shown.map((index) => `${index === stepList.marked ? '> ' : ''}${steps[index]?.text}`);
+    const lines = this.linesOf(stepList, isVerbose);
+    return stepList.shown.map((index) => `${index === stepList.marked ? '> ' : ''}${lines[index]}`);
+  }
+
+  linesOf(stepList: StepList, isVerbose = false): readonly string[] {
+    const timeline = timelineOf({ stepList, orders: this.history.orders, canReverse: false, isVerbose });
+    return scheduleOf(timeline).map(({ text }) => text);
   }
 
   private arrive(name: string, text: string, { parameters = [], row, ...known }: Details, wasHeld: boolean) {
@@ -80,7 +85,7 @@ export class Script {
     const kind = kindOfStatement(shape);
     const transaction = this.transactions.get(name) ?? { connection: {}, beganAt, isSingle: kind !== 'begin' };
     this.transactions.set(name, transaction);
-    if (transaction.isSingle || kind === 'commit' || kind === 'rollback') {
+    if (transaction.isSingle || /^(commit|rollback(?!.* to ))/i.test(shape)) {
       Object.assign(transaction, { endedAt: beganAt });
       this.transactions.delete(name);
     }
