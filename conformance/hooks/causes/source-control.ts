@@ -8,6 +8,7 @@
 import { relative } from 'node:path';
 import type { SourceLine } from '../../../properties/results/timeline.ts';
 import { linesAround, SourceFiles } from '../../harness/source-lines/source-files.ts';
+import { shortNameOfShape } from '../../harness/stores/statements.ts';
 import { within } from '../../io/clock.ts';
 import { isWithoutInterruption } from '../record/circumstances.ts';
 import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
@@ -15,8 +16,8 @@ import type { CallRecord } from '../record/facts.ts';
 import { isStatement, type ReportStep } from '../record/report-step.ts';
 import { eventsShowing } from '../record/shown-events.ts';
 import { markedLineOf, type TracedLine, type TracedRepeat, tracedSourcesOf } from '../record/sources.ts';
-import { type StepList, stepListOf } from '../record/step-list.ts';
-import { orderOfEvent, type TraceEvent, traceOf, traceSince } from '../record/trace.ts';
+import { plainStepListOf, type StepList, stepListOf } from '../record/step-list.ts';
+import { orderOfEvent, type Trace, type TraceEvent, traceOf, traceSince } from '../record/trace.ts';
 import { mayPauseInService } from '../trial/first-run-setup.ts';
 import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
@@ -91,6 +92,8 @@ interface Repeat {
   readonly again: HookCounterexample | undefined;
   /** The attempt has met its interruption once more, and all was right afterwards. */
   readonly hasAttemptPassed: boolean;
+  /** The trace of one call of a deadlocked crowd (many concurrent calls), which has now run alone. */
+  readonly ofLoneCall: Trace | undefined;
 }
 
 /**
@@ -99,7 +102,6 @@ interface Repeat {
  */
 function inTraceOfRepeat(trial: HooksTrial, { violation, order: failed }: HookFailure): HookCounterexample | undefined {
   if (violation.books !== 'always' || trial.openHistory !== undefined || failed === undefined) return undefined;
-  trial.driver.fixture.collectStatements();
   const trace = traceOf(trial.driver.history);
   const orders = trace.events.flatMap((event) => orderOfEvent(event) ?? []);
   const order = orders.find(({ name }) => name === failed.name) ?? orders[0];
@@ -117,6 +119,7 @@ async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<Re
   const relaysAnew = mayTraceService(trial) && fixture.storesOfService.length === 0;
   let hasAttemptEnded = false;
   let ofInvariant: HookCounterexample | undefined;
+  let ofLoneCall: Trace | undefined;
   const { counterexamples } = await trial.controlRun(async () => {
     const log = await fixture.traceSourceLines({ alsoOfService: mayTraceService(trial) });
     if (failure.circumstances.needs !== undefined) await fixture.serviceControl.startAllReplicas();
@@ -126,13 +129,15 @@ async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<Re
     const wasInterrupted = await (attemptOf(trial, failure)?.() ?? repeatCalls(trial, failure));
     await trial.money.compareAll();
     hasAttemptEnded = wasInterrupted === true;
+    fixture.collectStatements();
     ofInvariant = inTraceOfRepeat(trial, failure);
+    if (failure.circumstances.after === 'crowd') ofLoneCall = traceOf(history);
   });
   /** The next cases may need the funds of these holds. */
   for (const order of history.orders.slice(ordersBefore).filter(({ phase }) => phase === 'held'))
     await driver.call('release', order).catch(() => {});
   const [again = ofInvariant] = counterexamples;
-  return { again, hasAttemptPassed: hasAttemptEnded && again === undefined };
+  return { again, hasAttemptPassed: hasAttemptEnded && again === undefined, ofLoneCall };
 }
 
 /** True if the repeat has had the interruption of the failure, so that the circumstances of the failure are its own. */
@@ -161,12 +166,8 @@ function withWriter(failure: HookFailure, { steps, marked = -1 }: StepList): Hoo
 }
 
 /** Returns the line of code of each step. A statement without a traced line may name its line in a comment, or may stand once in the code. */
-function sourcesOf(
-  stepList: StepList,
-  failure: HookFailure,
-  repeat: TracedRepeat,
-): ReadonlyMap<ReportStep, TracedLine> {
-  const traced = tracedSourcesOf(stepList, failure.trace, repeat);
+function sourcesOf(stepList: StepList, trace: Trace, repeat: TracedRepeat): ReadonlyMap<ReportStep, TracedLine> {
+  const traced = tracedSourcesOf(stepList, trace, repeat);
   const files = new SourceFiles(process.cwd());
   const written = new Map<string, SourceLine | undefined>();
   function writtenLineOf(step: ReportStep): SourceLine | undefined {
@@ -181,6 +182,22 @@ function sourcesOf(
       return line === undefined ? [] : [[step, { ...withRelativePath(line), ...caller }] as const];
     }),
   );
+}
+
+/**
+ * A statement that waits for a connection of its pool reaches no relay. So this looks in the trace of a lone call for a statement that needs a second
+ * connection, and returns the failure with a sentence on that statement, and its line.
+ */
+function withSecondConnection(failure: HookFailure, ofLoneCall: Trace, repeat: TracedRepeat) {
+  const { steps, ...rest } = plainStepListOf(ofLoneCall);
+  const { violation } = failure;
+  const step = steps
+    .filter(isStatement)
+    .find(({ isBesideTransaction, owned }) => isBesideTransaction && owned.called?.hook === violation.hook);
+  if (step === undefined) return undefined;
+  const saw = `${violation.saw} Alone, such a call sends "${shortNameOfShape(step.owned.statement.shape)}" on a second connection while its transaction is open.`;
+  const line = sourcesOf({ ...rest, steps: [step], shown: [0] }, ofLoneCall, repeat).get(step);
+  return { failure: { ...failure, violation: { ...violation, saw } }, line };
 }
 
 /** Returns the innermost line of the stack if the hook has thrown. */
@@ -205,8 +222,15 @@ export async function withSourceLines(trial: HooksTrial, found: HookFailure): Pr
   const shown = showsMore ? { ...found, ...again, violation: { ...found.violation, saw: again.violation.saw } } : found;
   const failure = repeat?.hasAttemptPassed === true ? withoutCause(shown) : shown;
   const stepList = stepListOf(failure);
-  const sources = sourcesOf(stepList, failure, { ...traceSince(history, factsBefore), hasFailedToo });
-  const line = lineOfException(failure) ?? markedLineOf(stepList, sources);
+  const traced = { ...traceSince(history, factsBefore), hasFailedToo };
+  const sources = sourcesOf(stepList, failure.trace, traced);
+  const ofDeadlock = repeat?.ofLoneCall && withSecondConnection(failure, repeat.ofLoneCall, traced);
+  const line = ofDeadlock?.line ?? lineOfException(failure) ?? markedLineOf(stepList, sources);
   const around = line && linesAround(line);
-  return { failure: withWriter(failure, stepList), stepList, sources, codeFrame: around && { ...line, ...around } };
+  return {
+    failure: ofDeadlock?.failure ?? withWriter(failure, stepList),
+    stepList,
+    sources,
+    codeFrame: around && { ...line, ...around },
+  };
 }

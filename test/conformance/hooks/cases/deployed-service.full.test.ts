@@ -72,7 +72,6 @@ test.each(searchRows(CAUGHT_WITH_OPTION))('the design "%s" passes hooks-%s witho
 });
 
 test.each([
-  ['second connection', 'reserve', 'reserve hooks/never-clear', causeAfter({ after: 'crowd' })],
   ['second connection, impatient pool', 'reserve', 'reserve hooks/never-clear', causeAfter({ after: 'crowd' })],
   ['three tries, then refused', 'post', 'post hooks/unclear-as-refusal', 'its retries fail too'],
   ['cache is cleared last', 'post', 'lookUp hooks/', 'returned "absent"'],
@@ -81,6 +80,18 @@ test.each([
   expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining(blamed)]);
   expect(flat(run)).toMatch(text);
 });
+
+test(
+  'the design "second connection" fails at one replica, and the report has the statement that waits',
+  KNOWN,
+  async () => {
+    const run = await tested('second connection', ['reserve-statements'], {});
+    expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining('reserve hooks/never-clear')]);
+    expect(flat(run)).toMatch(causeAfter({ after: 'crowd' }));
+    expect(flat(run)).toContain('sends "SELECT ? FROM accounts WHERE name = ?" on a second connection');
+    expect(run.text).toMatch(/> +\d+ \| .*startsWith\('second connection'\)/);
+  },
+);
 
 test('a crowd goes on before its calls time out, also if the service is never found at rest', KNOWN, async () => {
   const { exitCode, result, text } = await tested('never at rest', ['lookup-statements'], {});
