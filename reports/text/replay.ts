@@ -9,14 +9,16 @@
  */
 import type { ReplayResult } from '../../properties/results/result.ts';
 import { timelineSteps } from '../../properties/results/timeline-steps.ts';
-import { countWithNoun, formatNumber, sanitizedLine } from '../characters.ts';
+import { formatNumber, sanitizedLine } from '../characters.ts';
 import type { TextColours } from '../colours.ts';
 import { evidenceOfReplay } from '../evidence.ts';
-import { explain } from '../explanation/index.ts';
+import { type Explanation, explain } from '../explanation/index.ts';
 import { explanationLines } from './failure.ts';
 import { indented, withHangingLabel } from './layout.ts';
 
 const LABEL = 10;
+/** A run of up to so many steps is printed whole, as a comparison and the explorer show it. */
+const MOST_STEPS_OF_WHOLE_RUN = 30;
 
 /** `full`: show every stimulus and its observations, not only registry steps. */
 export function replayText(result: ReplayResult, colours: TextColours, full: boolean, isVerbose = false): string {
@@ -35,9 +37,15 @@ export function replayText(result: ReplayResult, colours: TextColours, full: boo
     : [];
   const recorded = result.recorded === undefined ? [] : ['', recordedText(result.recorded, colours)];
   const failure =
-    verdict === 'STILL FAILS' ? ['', ...explanationLines(explain(evidenceOfReplay(result)), colours, isVerbose)] : [];
+    verdict === 'STILL FAILS' ? ['', ...explanationLines(explanationOfReplay(result), colours, isVerbose)] : [];
   const head = `${verdictWord(result, colours)} ${sanitizedLine(id)}`;
   return [head, ...indented(lines), ...failure, ...recorded, ...everything].join('\n');
+}
+
+function explanationOfReplay(result: ReplayResult): Explanation {
+  const explanation = explain(evidenceOfReplay(result));
+  const { steps } = explanation;
+  return steps.length <= MOST_STEPS_OF_WHOLE_RUN ? { ...explanation, keySteps: steps } : explanation;
 }
 
 /** Prints the steps as the failure file has them. They are shown if the replay has diverged, or could not even start. */
@@ -70,9 +78,7 @@ function endLines(result: ReplayResult, colours: TextColours): readonly string[]
   const { verdict, diverged, schedule, timeline, steps, recordedSteps } = result;
   switch (verdict) {
     case 'FIXED':
-      return withHangingLabel('steps', LABEL, [
-        `no violation; the recorded one took ${countWithNoun(recordedSteps, 'step')}`,
-      ]);
+      return withHangingLabel('steps', LABEL, ['no violation']);
     case 'STILL FAILS': {
       const printed = (timeline === undefined ? schedule : timelineSteps(timeline)).length;
       const moved =

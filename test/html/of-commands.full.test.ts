@@ -103,11 +103,14 @@ test('a comparison draws a lost reply as lost, and defines its codes', async () 
   const replay = String(await page.locator('code.command').first().textContent())
     .split(' ')
     .slice(1);
-  const replayed = [...finality([...replay, '--verbose']).out.matchAll(/^[> ] +(\d+) {2}(.*)/gm)];
+  const replayed = [...finality(replay).out.matchAll(/^[> ] +(\d+) {2}(.*)/gm)];
   const compared = await tables[0]?.locator('tbody td:nth-child(2)').allTextContents();
   expect(compared?.map((step) => step.replace(/ ← .*/, ''))).toEqual(replayed.map(([, , step]) => step));
   expect(await page.locator('.panel .states').first().textContent()).toContain('RELEASED');
-  expect(await page.locator('summary', { hasText: 'A run that violates T2' }).count()).toBe(1);
+  const ofClosure = page.locator('details', { hasText: 'A run that violates T2' });
+  const closureReplay = String(await ofClosure.locator('code.command').textContent()).split(' ');
+  const [, count] = /^ {2}steps +(\d+)/m.exec(finality(closureReplay.slice(1)).out) ?? [];
+  expect(await ofClosure.locator('> summary').textContent()).toBe(`A run that violates T2, in ${count} steps`);
   for (const width of [1280, 375]) {
     const scrolls =
       "[...document.querySelectorAll('.scroll')].filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.ariaLabel)";

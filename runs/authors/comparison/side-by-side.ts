@@ -120,7 +120,8 @@ export function counterexampleBesideOtherDraft(
     .map((line) => (stuck === undefined ? line : { ...line, text: `${line.text}. In the end, ${stuck}` }));
   const shared = folded(leading.slice(0, sharedSteps));
   const lines = [...shared, ...folded(leading.slice(sharedSteps)), ...violation];
-  const isFolded = lines.length <= leading.length;
+  /** Neither the note on folded repeats nor that on an endless loop is a step, so neither may get a number by its place. */
+  const hasNotes = lines.length <= leading.length || endless.length > 0;
   const showsViolation = (line: Line): boolean => violation.includes(line) || (line.isMarked && endless.length === 0);
   const instead = [...stepsFrom(sharedEvents, otherTrace), ...(other.ending === undefined ? [] : [other.ending])];
   return {
@@ -128,7 +129,7 @@ export function counterexampleBesideOtherDraft(
       text,
       from,
       to,
-      ...(isFolded && number !== undefined && { number }),
+      ...(hasNotes && number !== undefined && { number }),
     })),
     marked: lines.flatMap((line, index) => (showsViolation(line) ? [index] : [])),
     touched: touchedAfter(sharedEvents, violatingTrace, otherTrace),
