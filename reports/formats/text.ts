@@ -3,7 +3,7 @@
  * failures, labelled lines (*facts*), and the conclusion. A comparison has its own layout.
  */
 
-import { formatNumber } from '../characters.ts';
+import { formatNumber, sanitizedLine } from '../characters.ts';
 import { NO_COLOURS, type TextColours } from '../colours.ts';
 import { comparisonReport } from '../comparison-report.ts';
 import { remarksOfRun } from '../run/about.ts';
@@ -27,6 +27,7 @@ export function runText(
   const comparison = comparisonReport(run.about, checks);
   if (comparison !== undefined)
     return [
+      ...(whyOutdated === undefined ? [] : [`Outdated: ${sanitizedLine(whyOutdated)}`, '']),
       ...storedComparisonLines(comparison, colours, isVerbose),
       '',
       ...conclusionLines(checks, NO_COLOURS, undefined, remarks),

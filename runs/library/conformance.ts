@@ -107,21 +107,23 @@ export async function runConformance(
   const file = isAnonymous ? (runningTestFile() ?? fileOfCaller(runConformance)) : undefined;
   const testSuite = file && nameOfSuite({ file, title: `${options.name ?? roleName} conformance`, namesakes: 0 });
   if (testSuite !== undefined && options.name === undefined && isStored(options)) claimUnnamedSuite(testSuite, input);
-  return testRole(roleName, input, options, testSuite);
+  return testRole(roleName, input, options, { testSuite });
 }
 
 const isStored = ({ store, events }: ConformanceOptions): boolean => store === true || events !== undefined;
 
-/** Runs the suite without checking the names of the options, since `finality test` also passes options for its own output. */
+/** Runs the suite without checking the names of the options, since `finality test` also passes options for its own output. Only a test gives `ofTest`. */
 export async function testRole(
   roleName: RoleName,
   input: AnyTarget,
   options: ConformanceOptions,
-  testSuite?: string,
+  ofTest?: Pick<SuiteLocation, 'testSuite'>,
 ): Promise<Conformance> {
-  const run = new ConformanceRun(roleName, input, options, undefined, testSuite);
+  const run = new ConformanceRun(roleName, input, options, undefined, ofTest?.testSuite);
   try {
-    return run.finish(await run.judge((asked) => runSuite(run.role, asked)));
+    const result = await run.judge((asked) => runSuite(run.role, asked));
+    if (ofTest !== undefined) run.record?.joinTestRun();
+    return run.finish(result);
   } finally {
     run.record?.close();
   }

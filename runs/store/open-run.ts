@@ -152,8 +152,13 @@ export class OpenRun implements WorkJournal {
   markInterruptedUntilEnd(): void {
     this.file.append(() => INTERRUPTED_LINE);
     this.close();
-    this.testRun = idOfTestRun();
+    this.joinTestRun();
     this.writeEnvelope();
+  }
+
+  /** Lets `report latest` show this record together with the others of the test runner's run. */
+  joinTestRun(): void {
+    this.testRun = idOfTestRun();
   }
 
   private writeEnvelope(): void {

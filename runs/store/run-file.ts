@@ -5,7 +5,6 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { fieldsOf } from '../../conformance/io/fields.ts';
 import { isGzip, utf8Of } from '../../model/files/encoding.ts';
 import { type JsonLine, JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
@@ -34,7 +33,7 @@ export function runFrom(name: string): KeptRun {
   return { path: path.value, record: read.value, envelope: envelopeOf(path.value) };
 }
 
-/** Returns the record that was written last, and those of the other suites of its test run. In watch mode a suite runs often, and only its last record counts. */
+/** Returns the record that was written last, and those of the other suites of its test run. In watch mode a suite runs often, so only the last record of each plan counts. */
 function latestRuns(): readonly KeptRun[] {
   const latest = runFrom('latest');
   const testRun = latest.envelope?.testRun;
@@ -42,11 +41,7 @@ function latestRuns(): readonly KeptRun[] {
   const runs = storedRecordPaths()
     .filter((path) => envelopeOf(path)?.testRun === testRun)
     .map(runFrom);
-  const suiteOf = ({ record: { header } }: KeptRun): string => {
-    const { role, target, testSuite, suiteId } = fieldsOf(header.plan);
-    return JSON.stringify([role, target, testSuite ?? suiteId]);
-  };
-  return [...new Map(runs.map((run) => [suiteOf(run), run])).values()];
+  return [...new Map(runs.map((run) => [JSON.stringify(run.record.header.plan), run])).values()];
 }
 
 /** A folder stands for all records in it and below, as artifacts of several jobs are unpacked. */

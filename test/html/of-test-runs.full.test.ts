@@ -116,3 +116,17 @@ test('a filtered run of two suites says of each that it is partial', async () =>
     ['cards', 'hooks'].map((name) => expect.stringMatching(`module:${name}\\.ts [^:]*: the run is partial`)),
   );
 });
+
+test('latest has each call of runConformance too', () => {
+  write('cards.ts', rightHooks().replace(/.*if \(!hold\) run.*/, ''));
+  write(
+    'calls.test.ts',
+    `import { runConformance } from '${join(dirname(COMMAND[0]), '../index.js')}';
+    import { it } from 'vitest';
+    it.each(['hooks-overtaking', 'hooks-plain'])('%s', (id) =>
+      runConformance('hooks', 'hooks:module:cards.ts', { store: true, cases: [id] }), 300_000);`,
+  );
+  expect(vitest('calls.test.ts')).toBe(0);
+  const runs = [JSON.parse(report('latest', '--format', 'json').stdout)].flat();
+  expect(runs.map(({ conclusion }) => conclusion)).toEqual(['violated', 'held']);
+});

@@ -21,6 +21,7 @@ import { type HtmlPart, html, inlineMarkdown, isolatedName, type Markup } from '
 import { idGlossarySection } from './codes-section.ts';
 import { drawnTimeline, timelineBody } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
+import { outdatedNote } from './page-header.ts';
 import { remarksHtml } from './remarks.ts';
 
 const MARKS: Readonly<Record<Conclusion, string>> = { held: '✓', violated: '✗', inconclusive: '!' };
@@ -75,6 +76,7 @@ export function comparisonPage(
   { headline, outcome, tone, sections }: ComparisonReport,
   assets: PageAssets,
   meaningOf: MeaningOf,
+  whyOutdated?: string,
 ): string {
   const runs = sections.flatMap(({ blocks }) =>
     blocks.flatMap((block) => (block.kind === 'run' ? block.evidence : [])),
@@ -84,7 +86,7 @@ export function comparisonPage(
   const body = html`<header class="masthead ${tone}">
 <p class="run"><b>composite-finality</b> comparison${artifact !== null && html` of ${isolatedName(artifact)}`}</p>
 <h1><span class="mark" aria-hidden="true">${MARKS[tone]}</span> ${headline}</h1>
-<p>${outcome}</p>${remarksHtml(remarksOfRun(record))}
+<p>${outcome}</p>${whyOutdated !== undefined && html`<p>${outdatedNote(whyOutdated)}</p>`}${remarksHtml(remarksOfRun(record))}
 </header>
 <main>
 ${main}

@@ -68,7 +68,7 @@ function changesIn(draft: string, textOf: (id: string) => string | undefined): H
   return changes.length > 0 && html` (${changes.join('; ')})`;
 }
 
-const outdatedNote = (why: string): Markup => html`<b>Outdated:</b> ${why}`;
+export const outdatedNote = (why: string): Markup => html`<b>Outdated:</b> ${why}`;
 
 function listOfRuns(runs: readonly NamedRun[]): Markup {
   const items = runs.map(({ name, record, envelope, whyOutdated }) => {

@@ -48,7 +48,7 @@ function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, contex
   const { assets, meaningOf, clausesOf, envelope = null, whyOutdated } = context;
   const checks = checksToReport(run);
   const comparison = comparisonReport(run.about, checks);
-  if (comparison !== undefined) return comparisonPage(run, comparison, assets, meaningOf);
+  if (comparison !== undefined) return comparisonPage(run, comparison, assets, meaningOf, whyOutdated);
   const violated = unpassedChecksByCause(checks).filter(({ verdict }) => verdict === 'violated');
   const survivors = violated.filter(isSurvivor);
   /** The same bug in two services needs two repairs, so no cause spans several runs. */

@@ -63,3 +63,14 @@ describe.each([
     expect(readCommands(together('annotations'))).toEqual(readCommands(formatted('annotations', red, null, MEANS)));
   });
 });
+
+test.each(['text', 'html'] as const)('%s marks an outdated comparison', (format) => {
+  const about = [
+    { name: 'draft', value: 'my.ts' },
+    { name: 'compared with', value: 'reference' },
+    { name: 'claim', value: 'Theorem 1 ¦ T1 ¦ no split ¦ proved ¦ for all ¦ ' },
+  ];
+  const report = formatted(format, { ...green, about }, null, { ...MEANS, whyOutdated: 'my.ts has changed' });
+  expect(report).toContain('Theorem 1');
+  expect(report).toMatch(/Outdated:(<\/b>)? my\.ts has changed/);
+});
