@@ -19,7 +19,8 @@ import { connect } from '${PROGRAMS}/../one-verdict/wallet/books/inside.mjs';
 const hooksOn = (client) => client.hooks;
 function PaymentsClient(providerUrl) {
   const { open, balance, deposit, hooks } = connect({ providerUrl });
-  return { openAccount: open, balanceOf: balance, topUp: deposit, hooks };
+  const sumOfMerchantsAndFees = async () => (await fetch(providerUrl + '/received', { method: 'POST', body: '{}' })).json();
+  return { openAccount: open, balanceOf: balance, topUp: deposit, sumOfMerchantsAndFees, hooks };
 }
 `;
 

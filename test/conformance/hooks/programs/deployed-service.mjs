@@ -175,6 +175,7 @@ async function topUpBySum(row, account, amount) {
 const ROUTES = {
   open: ({ account, funds }) => row('INSERT INTO accounts VALUES ($1, $2, 0, 0)', account, funds),
   balance: ({ account }) => row('SELECT free, held, paid FROM accounts WHERE name = $1', account),
+  received: async () => (await row('SELECT coalesce(sum(paid), 0) AS sum FROM accounts')).sum,
   deposit: ({ account, amount }) =>
     inTransaction(async (row) => {
       if (is('advisory lock of all')) await lockAndRead(row, account);
