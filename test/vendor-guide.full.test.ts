@@ -75,10 +75,27 @@ test('its commands print what it shows, and the run of the fresh starter is shor
     DATABASE_URL: await postgres.create('wallet'),
   };
   const { ran } = runBlocks(blocks, undefined, { path: project, env: withServers });
-  expect(ran).toHaveLength(9);
+  expect(ran).toHaveLength(10);
   for (const { commands, code, output, shown } of ran)
     expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
   expectShort(ran.find(({ commands }) => commands.trim() === 'npx vitest run')?.output ?? '');
+});
+
+test("the wallet's test leads to an HTML report of its race", () => {
+  const path = join(home, 'wallet');
+  mkdirSync(path);
+  const install = blocks.find(({ info }) => info === 'sh') ?? expect.unreachable();
+  const ofWallet = blocksOf('docs/guides/your-store.md');
+  const upToReport = ofWallet.slice(0, ofWallet.findIndex(({ text }) => text.includes('finality report')) + 1);
+  const withNpm = { NODE_EXTRA_CA_CERTS: env.CERTIFICATES_FOR_NPM, ...env };
+  const { ran } = runBlocks([install, ...upToReport], undefined, { path, env: withNpm });
+  for (const { commands, code, output, shown } of ran)
+    expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
+  const page = readFileSync(join(path, 'report.html'), 'utf8');
+  expect(page).toMatch(/<h1>.*Violated/);
+  expect(page).toContain('leaves a wrong balance');
+  expect(page).toMatch(/&gt; 40 \| .*UPDATE accounts SET available/);
+  expect(page.match(/<td class="call"><b>.*?reserve\(key-\d+\)/g)?.length).toBeGreaterThanOrEqual(2);
 });
 
 test("the README's hooks fail as it shows, and pass after its repair", () => {

@@ -58,13 +58,13 @@ const ledgerFunction = aFunction(LEDGER_FORM);
 
 // biome-ignore format: each row is a field with its line in the manual
 export const ledgerSchema = z.object({
-  open: ledgerFunction.describe('`open({ account, currency, funds })` makes an unused account from which exactly `funds` can be reserved. If it returns a string, a number or a bigint, that value is `account` from then on.'),
-  balance: ledgerFunction.describe("`balance({ account, currency })` returns what can still be reserved (`free`), the sum of the open reservations (`held`), and the sum of the payments (`paid`): at least `free`, or both of the others. It may add `parts`, such as `{ cash, bonus }`. Count in the unit of `funds`, a minor unit such as the cent. A driver's string, bigint, decimal or null will do."),
-  deposit: ledgerFunction.optional().describe('The optional `deposit({ account, amount, currency })` adds `amount` to `free`, by the code with which your application does that. The suite runs such a top-up while a hook is paused. Inside a started service, it also pauses the top-up and runs a hook.'),
+  open: ledgerFunction.describe('`open({ account, currency, funds })` makes an unused account from which exactly `funds` can be reserved. `funds` is never 0. If it returns a string, a number or a bigint, that value is `account` from then on.'),
+  balance: ledgerFunction.describe("`balance({ account, currency })` returns what can still be reserved (`free`), the sum of the open reservations (`held`), and the sum of the payments (`paid`): at least `free`, or both of the others. `paid` may or may not fall after a refund. It may add `parts`, such as `{ cash, bonus }`. Count in the unit of `funds`, a minor unit such as the cent. A driver's string, bigint, decimal or null will do."),
+  deposit: ledgerFunction.optional().describe('The optional `deposit({ account, amount, currency })` adds `amount` to `free`, by the code with which your application does that. The suite races such a top-up with the hooks.'),
   received: ledgerFunction.optional().describe('The optional `received({ currency })` returns all that the payees and the house have got, with fees and payouts, less refunds. It is one sum for the whole store.'),
   act: ledgerFunction.optional().describe('The optional `act({ account, amount, currency })` returns the act that takes `amount` from the account. The default is `{ amount, currency, account }`.'),
   maxFunds: atLeast(LEAST_FUNDS).describe(`The most that an account can have: at least ${LEAST_FUNDS}, and 1,000,000 by default. The suite scales its orders to fit.`),
-  pastOrders: atLeast(0).describe('How many payments `hooks-many-orders` makes on one account. The default is 110, and 0 with `yesSandbox` or for hooks that run already. The suite does not see where a command or a `provider` connects, so set `yesSandbox` if one of those calls a sandbox.'),
+  pastOrders: atLeast(0).describe('How many payments `hooks-many-orders` makes on one account. The default is 110, and 0 with `yesSandbox` or for hooks that are already running. The suite does not see where a command or a `provider` connects, so set `yesSandbox` if one of those calls a sandbox.'),
 } satisfies Record<keyof Ledger, z.ZodType>, mistake('is no object', LEDGER_FORM));
 
 /** A ledger may have fields of its own. So only a function whose name resembles a missing one is a mistake, as `acts` in place of `act`. */
@@ -78,8 +78,8 @@ function refuseMisspeltFunction(ledger: unknown, context: z.RefinementCtx): unkn
 
 // biome-ignore format: each row is a field with its line in the manual
 export const serviceSchema = objectOf({
-  run: z.string(mistake('is no command', HOW_TO_GIVE_SERVICE)).regex(/\S/).describe('The command, which must listen on 127.0.0.1 at the port in `PORT`. It gets [the variables of `database`](#your-store), and inherits all other variables, so its jobs also run early on any store that those name.'),
-  kills: aSwitch.describe('The suite kills all processes of the service with SIGKILL, at its writes and between two calls, and starts the service again. It also stops the service once with SIGTERM. `false` switches that off. A service that survives no restart gets a warning by default, and fails if you write `kills: true`.'),
+  run: z.string(mistake('is no command', HOW_TO_GIVE_SERVICE)).regex(/\S/).describe('The command, which `/bin/sh` runs in the working directory of the test. It must listen on 127.0.0.1 at the port in `PORT`. It gets [the variables of `database`](#your-store), and inherits all other variables, so its jobs also run early on any store that those name.'),
+  kills: aSwitch.describe('The suite kills all processes of the service with SIGKILL, at its writes and between two calls, and starts the service again. It also stops the service once with SIGTERM. `false` switches that off. A service that survives no restart gets a warning, or fails with `kills: true`.'),
   replicas: replicas.describe('How many times the command runs, each time with its own `PORT`. [The default](#replicas) is that of the hooks.'),
 });
 
