@@ -67,7 +67,11 @@ export function testCommand(): Command {
     )
     .option('--no-power-loss', 'leave out the default cut of the power')
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
-    .option('--jobs <n>', 'the most cases that run at once, if the target can be started several times', DEFAULTS.jobs)
+    .option(
+      '--jobs <n>',
+      'how many cases run at once on copies of the target; in real time, at least 4 do',
+      DEFAULTS.jobs,
+    )
     .option(
       '--call-timeout <ms>',
       'how long to wait for an answer, in real time; ten times its callTimeoutMs if that is longer',

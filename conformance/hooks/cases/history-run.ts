@@ -2,6 +2,7 @@
  * Takes the steps of a generated history (`../histories/history.ts`) on the real hooks. Every call is checked by the duties, so this file expects nothing itself.
  * It only skips a step that the kit could not take, such as the post of an order that was refused.
  */
+import { preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { type History, type PlannedOrder, type Step, unitsOf, withSteps } from '../histories/history.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
@@ -240,12 +241,10 @@ export class HistoryRun {
       return;
     await topUps.calibrate();
     await this.trial.driver.prepare();
-    this.trial.driver.note(
-      'message',
-      `the account is topped up by ${topUps.amount}`,
-      [...account.orders.keys()].at(-1),
-    );
+    const topUpBeganAt = preciseTime();
     await topUps.add(account);
+    const [text, about] = [`the account is topped up by ${topUps.amount}`, [...account.orders.keys()].at(-1)];
+    this.trial.driver.history.add({ type: 'note', kind: 'message', text, about, topUpBeganAt });
   }
 
   /**

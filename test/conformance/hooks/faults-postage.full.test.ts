@@ -47,6 +47,17 @@ for (const { name, function: withMistake } of bugs)
     expect(functionsIn(text), text).toContain(MARKED_ELSEWHERE[name] ?? withMistake);
   });
 
+test('the statements of a top-up in a history are named so', async () => {
+  const steps = [
+    { do: 'reserve', order: 'o1' },
+    { do: 'top up', account: 'a1' },
+    { do: 'post', order: 'o1' },
+  ];
+  const history = { accounts: { a1: 9_000 }, orders: { o1: { account: 'a1', amount: 1_020, seconds: 3_659 } }, steps };
+  const { text } = await testProgram('both-shares-rounded', { schedule: { scenario: { history }, steps: [] } });
+  expect(text).toMatch(/top-up .*INSERT INTO balances/);
+});
+
 searchTest(
   `the right service of ${BATCH} passes the default run`,
   async () => {
