@@ -2,7 +2,7 @@
  * Chooses for `openapi.ts` the few operations of an OpenAPI document that a first draft sends. A document may have hundreds, so those are preferred whose names
  * promise an effect, such as `POST /payments`. `hasActionWord(PATTERN)` tests an operation's name against a pattern of `words.ts`.
  */
-import { type ApiOperation, hasActionWord, parentOf } from './operations.ts';
+import { type ApiOperation, hasActionWord, isCommand, parentOf } from './operations.ts';
 import { ABORTS, COMMITS, HOLDS, MAKES, UNDOES } from './words.ts';
 
 const MAX_ACTIONS = 6;
@@ -40,9 +40,13 @@ function rankedByWords(writes: readonly ApiOperation[]): readonly ApiOperation[]
   const promising = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) =>
     writes.filter(hasActionWord(words)),
   );
-  const posts = [...new Set(promising)].filter(({ method, choice }) => method === 'POST' || choice !== undefined);
+  /** `PUT /payments/{id}` creates a payment if no POST does, such as `POST /payments` or `POST /payments/authorize`. */
+  const isCreationByPut = ({ method, path }: ApiOperation) =>
+    method === 'PUT' &&
+    !writes.some((each) => each.method === 'POST' && [each.path, parentOf(each.path)].includes(parentOf(path)));
+  const commands = [...new Set(promising)].filter((each) => isCommand(each) || isCreationByPut(each));
   const deletes = writes.filter(
-    ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),
+    ({ method, path }) => method === 'DELETE' && commands.some((each) => each.path === parentOf(path)),
   );
-  return posts.length > 0 ? [...new Set([...posts, ...deletes])] : writes;
+  return commands.length > 0 ? [...new Set([...commands, ...deletes])] : writes;
 }

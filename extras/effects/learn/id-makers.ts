@@ -12,6 +12,7 @@ import {
   actionWordOf,
   commitsAbortsOrUndoes,
   hasActionWord,
+  isCommand,
   parametersInPath,
   parentOf,
   stepsBefore,
@@ -74,7 +75,7 @@ export class IdMakers {
   makerAt(path: string): ApiOperation | undefined {
     const beside = this.api.operations.filter(
       (each) =>
-        each.method === 'POST' && parentOf(each.path) === parentOf(path) && !commitsAbortsOrUndoes(lastWord(each.path)),
+        isCommand(each) && parentOf(each.path) === parentOf(path) && !commitsAbortsOrUndoes(lastWord(each.path)),
     );
     const noun = nounAfterVerb(lastWord(path)).toLowerCase();
     const makers = beside
@@ -90,9 +91,7 @@ export class IdMakers {
   /** A collection without a POST of its own may have a verb for that, as `/deposits` has `/deposits/authorize`. */
   private makerBelow(path: string): ApiOperation | undefined {
     const verbs = this.api.operations
-      .filter(
-        (each) => each.method === 'POST' && withoutParameterNames(parentOf(each.path)) === withoutParameterNames(path),
-      )
+      .filter((each) => isCommand(each) && withoutParameterNames(parentOf(each.path)) === withoutParameterNames(path))
       .filter(
         (each) =>
           !each.path.endsWith('}') && !commitsAbortsOrUndoes(lastWord(each.path)) && !this.api.isOAuthAuthorize(each),
@@ -110,9 +109,7 @@ export class IdMakers {
     const isGivenTheId = (each: ApiOperation): boolean =>
       each.path.includes(`{${name}}`) || fieldNamed(name, this.api.fieldsOf(each)) !== undefined;
     const sources = this.api.operations
-      .filter(
-        (each) => each.method === 'POST' && !commitsAbortsOrUndoes(actionWordOf(each)) && !WEBHOOK.test(each.path),
-      )
+      .filter((each) => isCommand(each) && !commitsAbortsOrUndoes(actionWordOf(each)) && !WEBHOOK.test(each.path))
       .flatMap((maker) => {
         const field = fieldOfNewId(name, actionWordOf(maker), () => this.api.responseFieldsOf(maker));
         return field === undefined || isGivenTheId(maker) || this.api.logsIn(maker) ? [] : [{ maker, field }];

@@ -10,6 +10,7 @@ import { urlEncodedFormOf } from '../drivers/client.ts';
 import { ApiDocument } from './api-document.ts';
 import { chosenOperations } from './chosen-operations.ts';
 import { type RecordedExchange, type Recording, shortListOf } from './exchange.ts';
+import { namesOneKindOfId } from './id-fields.ts';
 import { type IdLink, IdMakers } from './id-makers.ts';
 import { AMOUNT } from './leaves.ts';
 import {
@@ -17,6 +18,7 @@ import {
   actionWordOf,
   commitsAbortsOrUndoes,
   hasActionWord,
+  isCommand,
   type OpenApiNode,
   parentOf,
   withoutParameterNames,
@@ -71,6 +73,8 @@ class MadeUpClient {
   private readonly pathValues = new Map<string, string>();
   /** The made-up responses of the present order. */
   private readonly responses = new Map<ApiOperation, unknown>();
+  /** The fields that the present order has sent in its bodies. */
+  private readonly bodyFields = new Map<string, unknown>();
   private links: readonly IdLink[] = [];
   private isLoggingIn = false;
   private isLoggedIn = false;
@@ -104,6 +108,7 @@ class MadeUpClient {
   order(operation: ApiOperation): void {
     this.ids.clear();
     this.responses.clear();
+    this.bodyFields.clear();
     this.amount = Infinity;
     this.orderBegins = this.exchanges.length;
     const needsMaker =
@@ -111,7 +116,7 @@ class MadeUpClient {
     const resourceOf = ({ path }: ApiOperation) =>
       (path.endsWith('}') ? this.makers.makerAt(parentOf(path))?.path : undefined) ?? parentOf(path);
     const siblings = this.api.operations.filter(
-      (each) => each !== operation && each.method === 'POST' && resourceOf(each) === resourceOf(operation),
+      (each) => each !== operation && isCommand(each) && resourceOf(each) === resourceOf(operation),
     );
     const makerWords = [MAKES, hasActionWord(COMMITS)(operation) ? HOLDS : COMMITS, COMMITS];
     const [maker] = needsMaker ? makerWords.flatMap((words) => siblings.filter(hasActionWord(words))) : [];
@@ -176,7 +181,7 @@ class MadeUpClient {
       const parameter = parameters.find((each) => each.name === name) ?? { name };
       const pathBefore = path.slice(0, at);
       const madeId = this.idIn(pathBefore) ?? this.idFromResponse(name);
-      return madeId ?? this.pathValueOf(name, pathBefore, exampleOf(parameter));
+      return this.idSentEarlier(name) ?? madeId ?? this.pathValueOf(name, pathBefore, exampleOf(parameter));
     });
     const [type, media] = this.api.bodyOf(operation);
     const fields = given('formData');
@@ -185,6 +190,7 @@ class MadeUpClient {
         ? Object.fromEntries(fields)
         : media &&
           this.withBoundedAmount(withLinkedId(this.withIds(this.sampleOfBody(operation, media), operation)), operation);
+    for (const [name, value] of leavesOf(json)) this.bodyFields.set(name, value);
     const isForm = fields.length > 0 || /form/.test(type);
     const body = json === undefined ? '' : isForm ? String(urlEncodedFormOf(json)) : JSON.stringify(json);
     const sentIn = (place: string) => [
@@ -204,6 +210,12 @@ class MadeUpClient {
       isFirst: this.exchanges.length === this.orderBegins,
     });
     return id;
+  }
+
+  /** The client may choose an id itself: it sends `orderId` in one request's body, and then names it in `/payments/{orderId}/capture`. */
+  private idSentEarlier(name: string): string | undefined {
+    const value = this.bodyFields.get(name);
+    return namesOneKindOfId(name) && typeof value === 'string' ? encodeURIComponent(value) : undefined;
   }
 
   /** Some documents list the header of the login's token as a parameter, and have no security scheme. */

@@ -46,11 +46,17 @@ export const hasActionWord =
 export const commitsAbortsOrUndoes = (word: string): boolean =>
   [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
 
+/** Whether the operation asks for an action, as a POST does. `PUT /payments/{id}/capture` does too, whereas `PUT /payments/{id}` only updates a resource. */
+export function isCommand({ method, path, choice }: ApiOperation): boolean {
+  const namesAction = !/\}\/?$/.test(path) || commitsAbortsOrUndoes(lastWord(path));
+  return method === 'POST' || choice !== undefined || ((method === 'PUT' || method === 'PATCH') && namesAction);
+}
+
 /** Returns what must be sent before an operation such as `POST /capture`, whose path has no parameter. Those operations lie beside it, or above it. */
 export function stepsBefore(operation: ApiOperation, all: readonly ApiOperation[]): readonly ApiOperation[] {
   if (!commitsAbortsOrUndoes(actionWordOf(operation)) || operation.path.includes('{')) return [];
   const folder = parentOf(operation.path);
-  const near = all.filter(({ method, path }) => method === 'POST' && [path, parentOf(path)].includes(folder));
+  const near = all.filter((each) => isCommand(each) && [each.path, parentOf(each.path)].includes(folder));
   const firstSteps = near.filter((each) => !commitsAbortsOrUndoes(actionWordOf(each)));
   const [hold, maker] = [firstSteps.find(hasActionWord(HOLDS)), firstSteps.find(hasActionWord(MAKES))];
   if (!hasActionWord(UNDOES)(operation)) return [hold ?? maker ?? []].flat();

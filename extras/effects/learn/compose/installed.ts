@@ -44,7 +44,7 @@ export function installedService(container: Container, kind: InstalledKind, proj
   const settings = options.filter((word) => /^--?[a-z]/.test(word) && !/^(?:--port|-p|--requirepass)$/.test(word));
   if (settings.length > 0)
     project.guess(`${name}: its options ${settings.join(' ')} were left out. Check that your services do without.`);
-  if (/replicaof|slaveof|sentinel|cluster|REPLICATION_MODE/.test([...options, ...Object.keys(env)].join(' ')))
+  if (/replicaof|slaveof|sentinel|cluster|REPLICATION_MODE/i.test([...options, ...Object.keys(env)].join(' ')))
     project.guess(
       `${name}: the harness has no replication and no cluster. Keep one server, and let all services call that.`,
     );

@@ -50,6 +50,13 @@ export function servicesOf(written: readonly Container[], project: Project): Rec
     const setup = [service.setup ?? [], ofJobs].flat().join(' && ') || undefined;
     return { container, service: { ...service, setup } };
   });
+  for (const kind of ['rabbitmq', 'nats']) {
+    const names = containers.filter((container) => installedKindOf(container) === kind).map(({ name }) => name);
+    if (names.length > 1)
+      project.guess(
+        `${names.join(', ')}: these brokers run separately, and share no messages. If they are a cluster, keep one, and let all services call that.`,
+      );
+  }
   return Object.fromEntries(
     [...own, ...installed].map(({ container, service }) => [
       container.name,

@@ -420,3 +420,10 @@ it('says if the image has a folder elsewhere than the project', () => {
     'its container has ./common at shop/common',
   );
 });
+
+it.each(['rabbitmq', 'nats'])('says that several brokers of %s share no messages', (image) => {
+  const brokers = (...names: string[]) => names.map((name) => `  ${name}: { image: ${image} }\n`).join('');
+  const guessedWith = (...names: string[]) => textOfDraft(`services:\n${brokers(...names)}`).replace(/[\s#]+/g, ' ');
+  expect(guessedWith('one', 'two')).toContain('one, two: these brokers run separately');
+  expect(guessedWith('one')).not.toContain('cluster');
+});

@@ -117,3 +117,39 @@ test.each([
   });
   expect(Object.values(holds?.keep ?? {})).toEqual([pointer]);
 });
+
+const operation = (method: string, body: object = {}) => ({ [method]: post(body, { paymentId: 'p' }).post });
+
+test.each(['put', 'patch'])('a capture and a refund by %s name the id that the client has chosen', async (method) => {
+  const actions = await actionsOf({
+    '/payments/authorize': operation('post', { orderId: 'order-48213', amount: 100 }),
+    '/payments/{orderId}': operation(method, { note: 'a' }),
+    '/payments/{orderId}/capture': operation(method),
+    '/payments/{orderId}/refund': operation(method),
+  });
+  expect(Object.keys(actions)).toEqual(['authorize', 'capture', 'refund']);
+  expect(actions).toMatchObject({
+    capture: { call: `${method.toUpperCase()} /payments/{order}/capture`, after: 'authorize', makes: 'authorize' },
+    refund: { call: `${method.toUpperCase()} /payments/{order}/refund`, after: 'capture', undoes: 'authorize' },
+  });
+});
+
+test.each([
+  [['/holds', '/holds/{id}/capture', '/holds/{id}/void']],
+  [['/holds', '/holds/capture/{id}', '/holds/void/{id}']],
+  [['/authorize', '/capture', '/void']],
+])('the ends of a hold give the same draft by PUT as by POST: %s', async ([hold = '', ...ends]) => {
+  const draftBy = (method: string) =>
+    actionsOf({
+      [hold]: operation('post', { amount: 100 }),
+      ...Object.fromEntries(ends.map((path) => [path, operation(method, { paymentId: 'p' })])),
+    });
+  const [byPut, byPost] = [await draftBy('put'), await draftBy('post')];
+  expect(Object.keys(byPut)).toHaveLength(3);
+  expect(JSON.stringify(byPut).replaceAll('PUT', 'POST')).toBe(JSON.stringify(byPost));
+});
+
+test('a PUT that only updates what a POST has made is left out', async () => {
+  const actions = await actionsOf({ '/payments': operation('post'), '/payments/{id}': operation('put') });
+  expect(Object.values(actions).map(({ call }) => call)).toEqual(['POST /payments']);
+});
