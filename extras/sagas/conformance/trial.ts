@@ -16,7 +16,7 @@ import type { ResultOf } from '../../../conformance/kit/contract/contract.ts';
 import type { ClauseId } from '../../../model/registry/index.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
-import type { Reason } from '../../../properties/results/reasons/index.ts';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { clauseBroken } from './clauses.ts';
 import type { SagaMethods } from './contract/methods.ts';
@@ -44,6 +44,13 @@ const MOST_SAGAS_IN_A_HOST = 60;
 const MAX_KILLS = 6;
 const MOST_FINDINGS = 20;
 const MAX_SAGAS_IN_TIMELINE = 3;
+const ABOUT_SEVERAL_SAGAS: readonly string[] = [
+  'saga/key-of-another-saga',
+  'saga/inverse-key-of-another-saga',
+  'saga/not-resumed-among-others',
+  'saga/starved',
+  'saga/ended-with-tries-left',
+];
 
 export interface SagaFinding {
   readonly clause: string;
@@ -57,6 +64,8 @@ export interface SagaFinding {
 
 export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunContext {
   readonly host: OrchestratorHost;
+  /** Unlike `options`, these give a new data folder. */
+  readonly givenOptions: TrialOptions;
   readonly incarnations: Incarnations<SagaMethods>;
   readonly sagas: Saga[] = [];
   readonly keys: SagaRunContext['keys'] = new Map();
@@ -77,6 +86,8 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
   onCallServed: (saga: Saga) => void = () => {};
   /** True if every saga has ended without a violation, so that the process may serve another schedule. */
   hasEndedCleanly = false;
+  /** True if the case has failed, and each of its sagas has then passed by itself. */
+  passesAlone = false;
   /** While this is true, no fault is injected. */
   areFaultsSuspended = false;
   private readonly violationsWithClause: SagaTrial['violations'][number][] = [];
@@ -86,6 +97,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
     const host = options.reuse?.take(OrchestratorHost) ?? new OrchestratorHost(options);
     super({ ...options, dataDir: () => host.dataDir }, MONITORS);
     this.host = host;
+    this.givenOptions = options;
     this.incarnations = host.incarnations;
     host.warn = (what) => this.remark('outside-contract', what);
     host.server.serve = (label, call) => {
@@ -161,8 +173,16 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
     return this.violationsWithClause.filter(({ broken }) => broken !== 'SAGA-43');
   }
 
+  /** Whether the failure may come from the meeting of sagas, although its diagnosis does not say how. */
+  get mayNeedSeveralSagas(): boolean {
+    const code = diagnoseFirstViolation(this.findings, this.violations, this.sagas)?.code;
+    return this.sagas.length > 1 && !ABOUT_SEVERAL_SAGAS.includes(code ?? '');
+  }
+
   override reasonsFor(check: TrialCheck): readonly Reason[] {
-    const first = diagnoseFirstViolation(this.findings, this.violations, this.sagas);
+    const first = this.passesAlone
+      ? reason('saga/passes-alone', { sagas: this.sagas.length })
+      : diagnoseFirstViolation(this.findings, this.violations, this.sagas);
     return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
   }
 

@@ -4,11 +4,12 @@
  * made it pass.
  */
 
+import { Transcript } from '../../../conformance/harness/process/transcript.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { SagaCaseRun } from './case-run.ts';
 import type { SagaCase } from './cases/case.ts';
 import { describeViolation } from './seen.ts';
-import type { SagaFinding, SagaTrial } from './trial.ts';
+import { type SagaFinding, SagaTrial } from './trial.ts';
 
 interface Violated extends SagaFinding {
   readonly property: string;
@@ -17,6 +18,7 @@ interface Violated extends SagaFinding {
   readonly harm: Reason | undefined;
 }
 
+const MOST_CONTROL_RUNS = 3;
 const ENDS: readonly string[] = ['saga.closed', 'saga.escalated'];
 
 /** Says whether slowness could explain a violation: a slow orchestrator may seem to have stopped, and its call may arrive after its key was forgotten. */
@@ -42,10 +44,35 @@ export async function runSagaCase(each: SagaCase, trial: SagaTrial): Promise<voi
   for (const { property, rule, harm } of violated)
     trial.check({ clause: property, ok: false, saw: rule, reason: harm, mayBeLate });
   if (error !== undefined) throw error;
+  if (isFound && trial.mayNeedSeveralSagas) trial.passesAlone = await passesAlone(each, trial);
   if (!isFound && each.injector === undefined) caseRun.requirePlannedFaults();
   for (const clause of each.clauses)
     if (!trial.checks.some((made) => made.clause === clause)) trial.check({ clause, ok: true, saw: 'kept' });
   trial.hasEndedCleanly = !isFound && trial.sagas.every(({ isAbandoned: isGivenUp }) => !isGivenUp);
+}
+
+/** Runs each saga of a failed case alone, in a fresh process. The search needs no such control runs, since it shrinks a failure to the sagas that it needs. */
+async function passesAlone(each: SagaCase, failed: SagaTrial): Promise<boolean> {
+  const { reuse: _, ...options } = failed.givenOptions;
+  const { scenario, injector } = each;
+  const hasFewOfOneWorkflow = scenario.workflows.length === 1 && scenario.sagas.length <= MOST_CONTROL_RUNS;
+  if (injector !== undefined || options.power !== undefined || !hasFewOfOneWorkflow) return false;
+  /** The target may need its port again. */
+  await failed.host.end();
+  for (const plan of scenario.sagas) {
+    const name = `${options.name}-${plan.name}-alone`;
+    const control = new SagaTrial({ ...options, name, clockStartMs: failed.now(), transcript: new Transcript() });
+    try {
+      await control.start();
+      await new SagaCaseRun(control, { ...each, scenario: { ...scenario, sagas: [plan] } }).run();
+      if (control.hasFailed) return false;
+    } catch {
+      return false;
+    } finally {
+      await control.end();
+    }
+  }
+  return true;
 }
 
 /** Returns the distinct violations with their clauses. A repeated step breaks the case's clause `doubled`, or that of a second start after the end. */

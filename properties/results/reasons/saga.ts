@@ -82,6 +82,8 @@ export const SAGA_REASONS = {
   'saga/hold-unread': ['step'],
   'saga/hold-read-failed': ['step'],
   'saga/step-not-called': ['step'],
+  /** Control runs have shown that each saga of the case passes by itself. */
+  'saga/passes-alone': ['sagas'],
   /** No call of this saga has reached its services. */
   'saga/no-call-arrived': [],
   /** The saga went forward again after the step had been undone. */

@@ -65,6 +65,7 @@ export const SAGA_ADVICE: readonly AdviceRow[] = [
   seen('saga/hold-unread', 'the hold {step} had expired, and was not read after the last step', HOLDS),
   because('saga/hold-read-failed', 'a GET of the hold {step} that failed was taken for "it still stands"', 'repeat that GET until it says committed or reversed; if it never does, escalate'),
   because('saga/step-not-called', '{step} was taken for done or skipped, and was never called', 'skip a step only if its "when" is not true in the input of this saga; keep input and document on disk with each saga'),
+  seen('saga/passes-alone', 'one saga passes alone, and {sagas} sagas in one orchestrator fail', 'look for what the sagas share, such as one object, variable, file or row, and keep it for each saga apart, under the exact id of that saga'),
   because('saga/no-call-arrived', 'the saga was mixed up with another one: its calls do not arrive at its url', 'compare ids exactly as they are given, and keep url, document and results for each saga apart'),
   because('saga/forward-after-undo', 'it forgot that the saga was being undone, and went forward although {step} was reversed', 'write to disk that a step has failed before you undo anything, and never go forward after that'),
 
