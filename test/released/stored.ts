@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { keysOfValue } from './json-keys.ts';
 
 /** The version of each release, by its commit. */
 export const VERSION_OF = {
@@ -50,6 +51,8 @@ export interface ShardedRun {
   /** Of a campaign, what was simulated; else the role. */
   readonly kind: string;
   readonly shards: readonly string[];
+  /** Is equal for runs with the same version, suite, fields and pieces of work. */
+  readonly form: string;
   /** What the release merged them to, if that is stored. */
   readonly whole: string | undefined;
 }
@@ -60,9 +63,15 @@ export function shardedRuns(release: Release): readonly ShardedRun[] {
   return [...files].flatMap(([path, text]) => {
     const [, name] = /^(.*)-1\.events\.ndjson$/.exec(path) ?? [];
     if (name === undefined) return [];
-    const { plan } = JSON.parse(text.slice(0, text.indexOf('\n')));
+    const { version, plan } = JSON.parse(text.slice(0, text.indexOf('\n')));
     const [first = '', second = '', whole = ''] = [1, 2, 'whole'].map((part) => `${name}-${part}.events.ndjson`);
     const kind = plan.role ?? plan.kind ?? ('suite' in plan ? 'sink' : 'composite');
-    return [{ name, kind, shards: [first, second], whole: files.has(whole) ? whole : undefined }];
+    const lines = `${files.get(first)}${files.get(second)}`
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    const units = lines.flatMap(({ event, key }) => (event === 'unit' ? key.replace(/\d+/g, '') : []));
+    const form = JSON.stringify([version, plan.suite, keysOfValue(lines), [...new Set(units)].sort()]);
+    return [{ name, kind, form, shards: [first, second], whole: files.has(whole) ? whole : undefined }];
   });
 }

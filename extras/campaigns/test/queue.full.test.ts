@@ -270,7 +270,8 @@ describe.skipIf(server === undefined)(title, () => {
   });
 
   /** The tables have not changed, and hold the first line and the blocks of a run as its shards do. */
-  it.each(RELEASES)('a campaign of %s is collected, and refused at once by a worker', async (release) => {
+  const withCampaign = RELEASES.filter((release) => shardedRuns(release).some(({ kind }) => kind === 'composite'));
+  it.each(withCampaign)('a campaign of %s is collected, and refused at once by a worker', async (release) => {
     const name = `of_${release}`;
     const database = await postgres.create(name);
     await here(() => enqueue(strict, { ...PLAN, runs: '4000', database }));

@@ -156,6 +156,16 @@ describe('no release is forgotten', () => {
     expect(folders.toSorted()).toEqual(RELEASES.toSorted());
   });
 
+  test('the shards of a run are stored only if their form differs from that of the last ones', () => {
+    const runs = RELEASES.flatMap((release) => shardedRuns(release).map((run) => ({ release, ...run })));
+    const repeated = runs.filter(
+      ({ name, form }, index) => runs.slice(0, index).findLast((earlier) => earlier.name === name)?.form === form,
+    );
+    expect(
+      repeated.filter(({ name }) => name.startsWith('shards/')).map(({ release, name }) => `${release} ${name}`),
+    ).toEqual([]);
+  });
+
   test.each(RELEASES)('%s has every kind of file that it could store', (release) => {
     const version = VERSION_OF[release];
     const names = [...storedFiles(release).keys()];
@@ -164,7 +174,8 @@ describe('no release is forgotten', () => {
 
     const others = ['delegated task', 'saga', 'protocol', 'system', 'open composite', 'sink', 'effects'];
     const hasResult = ({ whole }: ShardedRun) => whole !== undefined || version === '0.1.0';
-    const sharded = shardedRuns(release)
+    const sharded = RELEASES.slice(0, RELEASES.indexOf(release) + 1)
+      .flatMap(shardedRuns)
       .filter(hasResult)
       .map(({ kind }) => kind);
     expect(sharded).toEqual(expect.arrayContaining(['composite', ...(isSince(version, '0.3.0') ? others : [])]));
