@@ -39,29 +39,22 @@ install_programs() {
   if [ -x /usr/bin/python3 ]; then
     mkdir "$work/bin" && ln -s /usr/bin/python3 "$work/bin/" && PATH="$work/bin:$PATH"
   fi
-  # `.ci/run` does not run examples/effects/charge.py.
-  [ -z "${CHECKS:-}" ] || python3 -c 'import requests' 2>/dev/null || apt_install python3-requests
-  # `.ci/run` does not run examples/tryton, and programs on SQLite's shell.
   command -v sqlite3 >/dev/null || apt_install sqlite3
-  [ -z "${CHECKS:-}" ] || python3 -c 'import proteus, psycopg2, trytond.modules.stock' 2>/dev/null ||
-    apt_install python3-psycopg2 tryton-server tryton-modules-stock tryton-proteus
-  # `.ci/run` does not replay the XA failure that 170d170e has saved.
-  [ -z "${CHECKS:-}" ] || python3 -c 'import pymysql' 2>/dev/null || apt_install python3-pymysql
-  # `.ci/run` does not run examples/workers.
-  [ -z "${CHECKS:-}" ] || { command -v sidekiq >/dev/null && python3 -c 'import celery, redis, rq' 2>/dev/null; } ||
-    apt_install python3-celery python3-redis python3-rq ruby-sidekiq
-  # `.ci/run` does not run examples/xa, examples/connections and the tests with RabbitMQ.
-  [ -z "${CHECKS:-}" ] || { [ -f /usr/share/java/btm.jar ] && [ -x /usr/lib/rabbitmq/bin/rabbitmq-server ]; } ||
-    apt_install rabbitmq-server libbtm-java libgeronimo-jta-1.2-spec-java libmariadb-java libslf4j-java
-  # `.ci/run` does not run Python's clients of RabbitMQ.
-  [ -z "${CHECKS:-}" ] || python3 -c 'import kombu, pika' 2>/dev/null || apt_install python3-kombu python3-pika
-  [ -z "${CHECKS:-}" ] || command -v nginx >/dev/null || apt_install nginx-light
-  [ -z "${CHECKS:-}" ] || from_conda_forge mongod mongodb=7.0.34
-  [ -z "${CHECKS:-}" ] || from_conda_forge docker-compose docker-compose=5.5.1
-  [ -z "${CHECKS:-}" ] || from_conda_forge valkey-server valkey-server=9.1.0
   from_conda_forge temporal temporalio-cli=1.7.0
-  # `.ci/run` does not compile the starter and the tutorial in Go.
-  [ -z "${CHECKS:-}" ] || from_conda_forge go go-nocgo=1.26.3
+  # `.ci/run` needs none of the rest, which is for examples, starters and saved failures.
+  [ -n "${CHECKS:-}" ] || return 0
+  python3 -c 'import requests, pymysql, kombu, pika' 2>/dev/null || apt_install python3-{requests,pymysql,kombu,pika}
+  python3 -c 'import proteus, psycopg2, trytond.modules.stock' 2>/dev/null ||
+    apt_install python3-psycopg2 tryton-server tryton-modules-stock tryton-proteus
+  { command -v sidekiq >/dev/null && python3 -c 'import celery, redis, rq' 2>/dev/null; } ||
+    apt_install python3-celery python3-redis python3-rq ruby-sidekiq
+  { [ -f /usr/share/java/btm.jar ] && [ -x /usr/lib/rabbitmq/bin/rabbitmq-server ]; } ||
+    apt_install rabbitmq-server libbtm-java libgeronimo-jta-1.2-spec-java libmariadb-java libslf4j-java
+  command -v nginx >/dev/null || apt_install nginx-light
+  from_conda_forge mongod mongodb=7.0.34
+  from_conda_forge docker-compose docker-compose=5.5.1
+  from_conda_forge valkey-server valkey-server=9.1.0
+  from_conda_forge go go-nocgo=1.26.3
 }
 
 # from_conda_forge COMMAND PACKAGE: installs the package, unless the command is there.

@@ -3,7 +3,7 @@
  * run can be resumed. With `isKnownOnly` (`.ci/full --known`), only the tests with the tag `known` count.
  */
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
-import { appendFinished, currentScope, type FinishedFile } from './finished-files.ts';
+import { appendFinished, currentScope } from './finished-files.ts';
 import { KNOWN_TAG } from './known.ts';
 import { print } from './table.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
@@ -13,7 +13,7 @@ const LEFT_BY_A_TEST: readonly unknown[] = ['Uncaught Exception', 'Unhandled Rej
 
 export default class FinishedFilesReporter implements Reporter {
   private readonly scope = currentScope();
-  private readonly finished: FinishedFile[] = [];
+  private readonly finished: string[] = [];
   private readonly running = new Set<string>();
   private readonly filesWithErrors = new Set<string>();
   private reportUncaughtErrors: () => void = () => {};
@@ -27,7 +27,7 @@ export default class FinishedFilesReporter implements Reporter {
   /** Until a file has ended it counts as failed, so that an earlier pass does not outlive a run whose worker has died. */
   onTestModuleQueued({ relativeModuleId: file }: TestModule): void {
     this.running.add(file);
-    appendFinished({ ...this.scope, file, hasPassed: false, tests: 0, seconds: 0 });
+    appendFinished({ ...this.scope, file, hasPassed: false, hasOnlyBegun: true, tests: 0, seconds: 0 });
   }
 
   onTestModuleEnd(module: TestModule): void {
@@ -41,9 +41,8 @@ export default class FinishedFilesReporter implements Reporter {
     const hasPassed = haveTestsPassed && module.state() !== 'failed' && !this.filesWithErrors.has(file);
     const { collectDuration, duration } = module.diagnostic();
     const seconds = Math.round((collectDuration + duration) / 1000);
-    const finished = { ...this.scope, file, hasPassed, tests: askedFor.length, seconds };
-    this.finished.push(finished);
-    appendFinished(finished);
+    this.finished.push(file);
+    appendFinished({ ...this.scope, file, hasPassed, tests: askedFor.length, seconds });
     /** Vitest prints the errors only at the end of the lane, which a killed run never reaches. */
     for (const test of module.children.allTests('failed'))
       print(
@@ -59,14 +58,13 @@ export default class FinishedFilesReporter implements Reporter {
   /** A worker runs one file after another, so a timer of a file that has ended may throw in a later one, which vitest then names. */
   private suspectsOf({ type }: SerializedError): readonly string[] {
     const mayStemFromEarlierFile = LEFT_BY_A_TEST.includes(type) || this.running.size === 0;
-    const earlier = mayStemFromEarlierFile ? this.finished.map(({ file }) => file) : [];
+    const earlier = mayStemFromEarlierFile ? this.finished : [];
     return [...earlier, ...this.running];
   }
 
   /** Marks a file as failed by an uncaught error. If the file has ended already, a new line in the list outranks its earlier one. */
   private fail(file: string): void {
     this.filesWithErrors.add(file);
-    const finished = this.finished.find((each) => each.file === file);
-    if (finished !== undefined) appendFinished({ ...finished, hasPassed: false });
+    appendFinished({ ...this.scope, file, hasPassed: false, tests: 0, seconds: 0 });
   }
 }

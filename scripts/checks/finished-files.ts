@@ -17,10 +17,11 @@ export interface RunScope {
 }
 
 export interface FinishedFile extends RunScope {
-  /** The path from the root of the repository. */
+  /** The path from the root of the repository. For the verdict on a whole lane, with its steps that are no test files, it is the lane's name. */
   readonly file: string;
   /** False also if a test was skipped, if the file has left an uncaught error, or if it has only begun. */
   readonly hasPassed: boolean;
+  readonly hasOnlyBegun?: true;
   readonly tests: number;
   /** The duration includes the file's imports and hooks. */
   readonly seconds: number;
@@ -50,6 +51,6 @@ export function readFinished(): readonly FinishedFile[] {
 export const lastResults = (list: readonly FinishedFile[]): ReadonlyMap<string, FinishedFile> =>
   new Map(list.map((finished) => [finished.file, finished]));
 
-/** The last result of each file in this scope. */
-export const resultsIn = (scope: RunScope, list: readonly FinishedFile[]): ReadonlyMap<string, FinishedFile> =>
-  lastResults(list.filter(({ tree, isKnownOnly }) => tree === scope.tree && isKnownOnly === scope.isKnownOnly));
+/** The results in this scope, the oldest first. */
+export const finishedIn = (scope: RunScope): readonly FinishedFile[] =>
+  readFinished().filter(({ tree, isKnownOnly }) => tree === scope.tree && isKnownOnly === scope.isKnownOnly);

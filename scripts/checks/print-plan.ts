@@ -5,14 +5,13 @@
  * A *lane* is a group of test files in `.ci/lanes.json`. A *tree* is one state of the repository's files.
  */
 import { parseArgs } from 'node:util';
-import { currentScope, lastResults, readFinished, resultsIn } from './finished-files.ts';
+import { currentScope, finishedIn, lastResults, readFinished } from './finished-files.ts';
 import { filesToCheck } from './known.ts';
 
 const { values, positionals: lanes } = parseArgs({ options: { resume: { type: 'boolean' } }, allowPositionals: true });
 const scope = currentScope();
-const finished = readFinished();
-const onThisTree = resultsIn(scope, finished);
-const onAnyTree = lastResults(finished);
+const onThisTree = lastResults(finishedIn(scope));
+const onAnyTree = lastResults(readFinished());
 
 for (const lane of new Set(lanes)) {
   const files = filesToCheck(lane, scope.isKnownOnly);

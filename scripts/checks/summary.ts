@@ -1,6 +1,6 @@
 /**
  * `tsx scripts/checks/summary.ts STEPS.tsv HEADING [LANE…]` ends `.ci/run` and `.ci/full` with the slowest files, the failures and one table.
- * Each file of a named lane must have passed on this tree, in this run or an earlier one.
+ * Each file of a named lane must have passed on this tree, in this run or an earlier one. Each lane's verdict is recorded for `print-lanes.ts`.
  * It exits with 1 if anything failed, was skipped or did not run. `step` in .ci/steps.sh writes the lines of STEPS.tsv.
  *
  * A *lane* is a group of test files in `.ci/lanes.json`. A *tree* is one state of the repository's files. A *step* is one command of the CI script, and
@@ -9,7 +9,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import { currentScope, readFinished, resultsIn } from './finished-files.ts';
+import { appendFinished, currentScope, finishedIn, lastResults } from './finished-files.ts';
 import { filesToCheck, KNOWN_TAG } from './known.ts';
 import { laneOf } from './lanes.ts';
 import { shareOfRun } from './seconds.ts';
@@ -111,7 +111,7 @@ function secondsTakenBy(steps: readonly CiStep[]): number {
 
 /** Accounts for the files of a lane that this run has no report of. Each has passed on this tree before, or is a failure. */
 function talliesOfUnreportedFiles(lane: string, reported: ReadonlySet<string>): readonly Tally[] {
-  const results = resultsIn(currentScope(), readFinished());
+  const results = lastResults(finishedIn(currentScope()));
   const unreported = filesToCheck(lane, isKnownOnly).filter((file) => !reported.has(file));
   return unreported.map((file) => {
     const result = results.get(file);
@@ -133,11 +133,11 @@ const hasTestFiles = files.length > 0 || passedIn(unreported) > 0;
 
 const secondsOf = ({ startTime, endTime }: ReportedFile): number => Math.round((endTime - startTime) / 1000);
 
-/** A lane's files run among those of other lanes, so its time is their share of the run. */
+/** A lane's files run among those of other lanes, so their time is their share of the run. */
 function secondsOfRow(row: string): number {
-  if (!lanes.includes(row)) return secondsTakenBy(steps.filter((step) => step.row === row));
-  const filesOfLane = files.filter(({ name }) => laneOf(name) === row);
-  return Math.round(shareOfRun(filesOfLane.map((file) => [file.name, secondsOf(file)])));
+  const filesOfLane = files.filter(({ name }) => lanes.includes(row) && laneOf(name) === row);
+  const share = shareOfRun(filesOfLane.map((file) => [file.name, secondsOf(file)]));
+  return Math.round(share) + secondsTakenBy(steps.filter((step) => step.row === row));
 }
 
 function cellsOf(name: string, ofRow: readonly Tally[], seconds: number): readonly (string | number)[] {
@@ -158,4 +158,9 @@ const rows = [...rowNames].map((name) => cellsOf(name, talliesByRow.get(name) ??
 const total = cellsOf('all', tallies, secondsTakenBy(steps));
 print('', ...tableLines([[heading, 'tests', 'failures', 'time'], ...rows, total]));
 print(`${passedIn(tallies)} passed, ${failures.length} failed, ${skipped.length} skipped`);
+for (const lane of lanes) {
+  /** A failure of vitest itself has a row of its own, and counts against every lane. */
+  const hasPassed = notPassedIn(tallies.filter(({ row }) => row === lane || !lanes.includes(row))) === 0;
+  appendFinished({ ...currentScope(), file: lane, hasPassed, tests: 0, seconds: 0 });
+}
 process.exitCode = hasTestFiles && failures.length + skipped.length === 0 ? 0 : 1;

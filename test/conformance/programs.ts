@@ -66,10 +66,7 @@ function commandOf(batch: string, stem: string, ...words: readonly (string | num
   return [...runner, script, ...words].map((word) => `'${word}'`).join(' ');
 }
 
-/**
- * The harness cannot hold the call of an agent. The faults of these agents show only if two requests, or a whole restart, fit into one call, so a busy
- * machine needs long calls for them.
- */
+/** Whether the faults of these agents are found depends on the load, which is a defect that test/unstable.json explains. */
 const NEED_LONG_CALLS = ['open-call-overlooked', 'looks-up-too-soon'];
 
 /** The target and the options that it needs. An agent has its effects in the folder `world`. */

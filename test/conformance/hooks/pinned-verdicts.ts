@@ -20,7 +20,7 @@ function verdictOf({ cases }: ConformanceResult): string {
   // These two only choose the words of the headline and the cause.
   const { stopped: _stopped, writer: _writer, ...ofAdvice } = circumstances;
   const described = Object.entries(ofAdvice).map(([name, value]) => `${name}: ${value}`);
-  // A job that has met no fault is noticed only if a balance was seen to lag, which depends on the load.
+  // This fact depends on the load, which is a defect that test/unstable.json explains.
   const certain = described.filter((each) => each !== 'job: not interrupted');
   return [`${failed.id}: ${hook} ${reason.code}`, ...certain.toSorted()].join('; ');
 }

@@ -46,6 +46,7 @@ function repositoryWith(body: string, bodyOfA = '') {
     'vitest.config.js': `import { LongestFirst as sequencer } from './scripts/checks/longest-first.ts';
       export default { cacheDir: 'ignored', test: { maxWorkers: 1, isolate: false, sequence: { sequencer }, tags: [{ name: 'known' }] } };`,
     'test/seconds.json': '{ "test/one/a.test.ts": 2, "test/two/b.test.ts": 1 }',
+    'test/unstable.json': '{}',
     'ignored/broken': '',
     'test/one/a.test.ts': `${testFile('a', bodyOfA, 'KNOWN')} test('not known', () => {});`,
     'test/two/b.test.ts': testFile('b', body),
@@ -78,6 +79,22 @@ test('a killed run resumes without a file that has passed, and its table counts 
   expect(await full('--resume')).toMatchObject({ status: 0, ran: 'b', output });
   expect(await full('--resume')).toMatchObject({ status: 0, ran: '', output });
   expect(await full()).toMatchObject({ status: 0, ran: 'a b', output });
+});
+
+test('--status passes once every lane is green on this tree, and names a file that has needed a repeat', async () => {
+  const { full, mend, change } = repositoryWith(`if (isBroken) throw new Error('broken');`);
+  const lanes = (one: string, two: string) =>
+    expect.stringMatching(new RegExp(`^one +${one}\\ntwo +${two}$`.replaceAll('…', ' +[\\d.]+ +'), 'm'));
+  const [green, notGreen] = ['1 of 1…green', '0 of 1…not green'];
+  expect(await full('one')).toMatchObject({ status: 0, output: lanes(green, notGreen) });
+  expect(await full('two')).toMatchObject({ status: 1 });
+  expect(await full('--status')).toMatchObject({ status: 1, ran: '', output: lanes(green, notGreen) });
+  mend();
+  await full('--resume', 'two');
+  const repeated = expect.stringMatching(/on a repeat\ntest\/two\/b.test.ts: .*\n\n/);
+  expect(await full('--status')).toMatchObject({ status: 0, ran: '', output: repeated });
+  change();
+  expect(await full('--status')).toMatchObject({ status: 1, output: lanes(notGreen, notGreen) });
 });
 
 test('after a change every file runs again, and the file that has failed comes first', async () => {

@@ -29,11 +29,15 @@ const idsWith = (rows: readonly Row[] = [], wanted: string): readonly string[] =
     .filter(({ verdict, coordinator }) => verdict === wanted && coordinator === undefined)
     .map(({ property }) => property);
 
+/** What the reader says of a model that is wrong in itself. Any other refusal, as of a missing file or a wrong option, has caught nothing. */
+const MISTAKE_OF_MODEL = /depends on|outside its context|by identity|a guard reads the error|it behaves as before/;
+
 /** A command that refuses the file prints no result. */
 function answersOf(...words: readonly string[]) {
-  const { code, out } = finality([...words, '--json']);
-  expect([0, 1, 2, 64, 65], words.join(' ')).toContain(code);
-  const result = out === '' ? {} : JSON.parse(out);
+  const { code, out, err } = finality([...words, '--json']);
+  const isRefused = code === 65 && MISTAKE_OF_MODEL.test(err.replace(/\s+/g, ' '));
+  if (!isRefused) expect([0, 1, 2], `${words.join(' ')}\n${err}`).toContain(code);
+  const result = isRefused ? {} : JSON.parse(out);
   const rows: readonly Row[] | undefined = result.claims ?? result.properties;
   return {
     code,

@@ -36,7 +36,7 @@ export interface Batch {
   readonly wrongTwins?: Readonly<Record<string, readonly string[]>>;
   /** All its faults are in one program, which is set up only once. */
   readonly isOneProgram?: boolean;
-  /** By the id of a program, the codes among which a race decides. */
+  /** By the id of a program, the codes among which a race decides. Each such race is a defect, which test/unstable.json explains. */
   readonly codesByChance?: Readonly<Record<string, readonly string[]>>;
   /** Its programs would reach a real host if they were not contained. */
   readonly isOnlyContained?: boolean;
@@ -107,7 +107,6 @@ export const JOBS: Batch = {
   faults: faultsOfFirstRun('jobs', {}).filter(({ name }) => name !== 'campaign-done'),
   /** This twin has a defect of its own: it books an order as paid although the stock was refused. */
   wrongTwins: { 'stock-first': ['EFFECT-BOOKS.stock'] },
-  /** The two workers often poll together in the run without faults. Otherwise the recorded schedule forces their race. */
   codesByChance: { 'two-pollers': ['twice/mock-answer', 'met/rival'] },
   programOf: (name, twin) => ({
     file: inCorpus(`effects/jobs/${name}.effects.yaml`),
@@ -153,10 +152,6 @@ export const QUEUE_JOBS: Batch = {
   faults: WRONG_JOBS.flatMap(({ queue, fault, rule }) =>
     [queue, `${queue}/clock`].map((name) => ({ name, rules: [rule], search: { only: fault, jobs: 2 } })),
   ),
-  /**
-   * Celery acknowledges a job in one process while another runs it. In a new worker the acknowledgement may reach Redis only after the
-   * kill, and the report then says no more than that the job was not delivered again.
-   */
   codesByChance: { celery: CODES_OF_CELERY, 'celery/clock': CODES_OF_CELERY },
   prepare: () => installIn(QUEUES),
   programOf(name, twin) {
@@ -306,7 +301,6 @@ const batchOfCauses = (folder: string): Batch => ({
 export const CAUSES_BOOKINGS: Batch = batchOfCauses('causes-bookings');
 export const CAUSES_MEMBERSHIPS: Batch = {
   ...batchOfCauses('causes-memberships'),
-  /** The timer that sends the first mail may fire while the webhook is at work. */
   codesByChance: { '14-club-memberships': ['twice/no-fault', 'seen/sequence'] },
 };
 export const CAUSES_WALLETS: Batch = batchOfCauses('causes-wallets');

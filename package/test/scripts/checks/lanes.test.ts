@@ -1,5 +1,5 @@
 /** No test is lost between the lanes and the three scripts. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { caseIn, recordedCases } from '../../../../scripts/checks/found-cases.ts';
@@ -68,4 +68,9 @@ test('no test is retried', () => {
 
 test('each recorded case of .ci/search names a test file, and so has a lane', () => {
   expect(recordedCases().filter((path) => !testFiles().includes(caseIn(path).file))).toEqual([]);
+});
+
+test('each file that is known to depend on load exists', () => {
+  const files = Object.keys(JSON.parse(readFileSync(join(ROOT, 'test/unstable.json'), 'utf8')));
+  expect(files.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
 });
