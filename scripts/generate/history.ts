@@ -11,7 +11,7 @@ import { caseId } from '../../extras/effects/check/rules/index.ts';
 import { driverFor } from '../../extras/effects/drivers/index.ts';
 import type { RunContext } from '../../extras/effects/drivers/run-context.ts';
 import { specFrom } from '../../extras/effects/library/test-effects.ts';
-import { EFFECTS } from '../../extras/effects/role.ts';
+import { whyNotContained } from '../../extras/effects/sandbox/network.ts';
 import { ScheduleRunner } from '../../extras/effects/search/runner.ts';
 
 const [path = '', ...faults] = process.argv.slice(2);
@@ -39,7 +39,7 @@ function open(context: RunContext) {
 const player = new ScheduleRunner({
   spec,
   here: resolve(dirname(path)),
-  isContained: EFFECTS.whyNotContained() === null,
+  isContained: whyNotContained() === null,
   open,
 });
 const root = await player.play([], undefined);

@@ -22,6 +22,10 @@ export const BETWEEN_SERVICES_REASONS = {
     cause: '{seen}',
     fix: 'let {service} write what it promises to a store before it responds',
   },
+  'edge/restarted': {
+    cause: '{seen}',
+    fix: 'check what the restart of {service} changes: it must keep what it has acknowledged, and its callers must notice if it has a new address, leader or session',
+  },
   'edge/lost-by-broker': {
     cause: '{seen}',
     fix: 'make the queue or the stream durable, publish persistent messages, and subscribe again when the connection breaks',

@@ -208,16 +208,19 @@ function carriedOutTwice({ events, calls, suspects, surplus }: Trace): Pattern |
   return undefined;
 }
 
-/** Pattern: a service has responded with a success, had written nothing, and was then restarted. */
-function forgotten({ events, faulted }: Trace): Pattern | undefined {
+/** Pattern: a service has responded with a success without a write that the harness has seen, and was then restarted. */
+function forgotten({ events, calls, faulted, missing }: Trace): Pattern | undefined {
   const isRestartAfterCall = faulted?.fault === 'restart' && faulted.sort !== 'deliver';
   if (!isRestartAfterCall || faulted.outcome !== 'ok' || writesFor(faulted, events).length > 0) return undefined;
-  return {
-    code: 'edge/forgotten',
-    text: 'It had written nothing to a store by then',
-    service: faulted.to,
-    culprits: [faulted],
-  };
+  const [service, culprits] = [faulted.to, [faulted]];
+  const usualWrites = missing.filter(({ sender, isPublication }) => sender === service && !isPublication);
+  const stores = [
+    ...calls.flatMap((call) => (call.isStatement && senderOf(call) === service ? call.to : [])),
+    ...usualWrites.flatMap(({ name }) => name.split(' at ').slice(-1)),
+  ];
+  return stores.length === 0
+    ? { code: 'edge/restarted', text: `The harness has seen no store of ${service}`, service, culprits }
+    : { code: 'edge/forgotten', text: `It had written nothing to ${listOf(stores)} by then`, service, culprits };
 }
 
 /** Pattern: a consumer's writes are missing, and the message for which it should have made them never came again. */

@@ -6,8 +6,7 @@
  * A step of the file's `given` that has `once` runs for all customers together, and its `keep` saves values of its response under names. An action that
  * `leaves` an effect does not change it.
  */
-import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { keptNamesOf } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, keptNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
 import { type ClientOperation, precedes, type RunHistory, wasRefused } from '../history/history.ts';
 import { hasUndeclaredEffectOn } from './expectations.ts';

@@ -8,22 +8,26 @@
  */
 
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { requestsFor } from '../../../conformance/harness/events/events.ts';
+import { isUnclear, requestsFor } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { hasErrorStoredUnderKey } from '../history/calls.ts';
 import { stateOf } from '../history/counts.ts';
 import {
   type ClientOperation,
   type CountedOrder,
+  hasFaultIn,
   isOutcomeStillUnknown,
   operationsFor,
   type RunHistory,
+  requestsOf,
   wasRefused,
 } from '../history/history.ts';
+import { endOf, timeOf } from '../history/time.ts';
 import type { Account } from './accounts.ts';
 import { isBookedAsFailed, placesThatMayKeepJobs } from './job-traces.ts';
 import { nearMissWarningsFor } from './luck.ts';
 import { demandOnPendingOperation, excuseForUndoneJob } from './queued-jobs.ts';
+import { refusalsAfterOtherActions } from './refusals.ts';
 import type { RuleInput } from './rule.ts';
 import { uncomparedEffectsOf } from './rules/all-or-none.ts';
 import { jobLeftNoRecord } from './vanished-jobs.ts';
@@ -48,6 +52,7 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly Rem
     ...history.orders.flatMap((order) => [
       ...unknownOutcomes(order, { spec, history, accounts }),
       ...refusedRepeat(order, spec, history),
+      ...refusalsAfterOtherActions(order, spec, history),
     ]),
     ...ambiguousOrders(spec, history),
   ];
@@ -92,28 +97,35 @@ function isAskedForOnce({ isAtProvider, effect, order }: Account, history: RunHi
 const requestText = ({ name, verb }: Pick<ClientOperation, 'name' | 'verb'>): string =>
   verb === 'do' ? `the request for ${name}` : `the request to ${verb} ${name}`;
 
-/** This many requests without a clear outcome show that retries do not help. */
-const MANY_TRIES = 3;
+/**
+ * Whether a retry was still unclear after the last fault had ended. Until then, a right program may have to respond with an error, and a client does not retry
+ * at all if that is not safe. A refusal after an unclear try may mean "done already", so it is clear only if the operation has not taken effect.
+ */
+function isUnclearAfterFaults(operation: ClientOperation, { history, accounts }: RuleInput): boolean {
+  const lastRetry = requestsOf(operation, history).slice(1).at(-1);
+  const faults = history.events.filter((event) => hasFaultIn([event]));
+  if (lastRetry === undefined || faults.some((fault) => endOf(fault) > timeOf(lastRetry))) return false;
+  const isAsClaimed = ({ order, effect, changes }: Account) =>
+    order.name === operation.order && operation.claims[effect.name] === stateOf(changes);
+  return isUnclear(lastRetry) || accounts.some(isAsClaimed);
+}
 
 /** Warns of operations whose outcome the client could not learn. */
 function unknownOutcomes(order: CountedOrder, { spec, history, accounts }: RuleInput): readonly Remark[] {
-  const open = operationsFor(order, history).filter(isOutcomeStillUnknown);
+  const isAction = formOf(spec) === 'actions';
+  const needsNoOutcome = ({ name, isPending }: ClientOperation) =>
+    isAction && (isPending === true || spec.actions.some((each) => each.name === name && each.atMost === 0));
+  const unanswered = operationsFor(order, history).filter(
+    (each) =>
+      isOutcomeStillUnknown(each) && !needsNoOutcome(each) && isUnclearAfterFaults(each, { spec, history, accounts }),
+  );
   const consequence = `so its client cannot learn the outcome${whatIsLeft(order, accounts)}`;
-  const noOutcome = (subject: string, text: string): Remark =>
-    hasErrorStoredUnderKey(history.events)
+  return unanswered.map((operation) => {
+    const text = `${isAction ? operation.name : requestText(operation)} got no clear answer in any retry, ${consequence}`;
+    return hasErrorStoredUnderKey(history.events)
       ? remark('stored-error', text)
-      : remark('no-outcome', text, { subject, rules: ['EFFECT-ENDS'] });
-  if (formOf(spec) === 'actions') {
-    const mustBeRefused = ({ name }: ClientOperation) =>
-      spec.actions.some((each) => each.name === name && each.atMost === 0);
-    const unanswered = open.filter((operation) => operation.isPending !== true && !mustBeRefused(operation));
-    return unanswered.map(({ name }) => noOutcome(name, `${name} got no clear answer, ${consequence}`));
-  }
-  const requests = requestsFor(order.name, history.events);
-  const triesOf = ({ verb }: ClientOperation) => requests.filter((each) => each.verb === verb).length;
-  const retried = open.find((operation) => triesOf(operation) >= MANY_TRIES);
-  if (retried === undefined) return [];
-  return [noOutcome(retried.name, `${requestText(retried)} got no clear answer in any retry, ${consequence}`)];
+      : remark('no-outcome', text, { subject: operation.name, rules: ['EFFECT-ENDS'] });
+  });
 }
 
 /** Returns the end of a sentence, which says what the order has at its providers. */

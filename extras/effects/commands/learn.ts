@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Command } from 'commander';
 import { withProgressAndInterrupt } from '../../../bin/output/attended.ts';
 import { print, printToStderr } from '../../../bin/output/terminal.ts';
+import type { EffectsFile, WrittenOwnService } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { LIMITS, type Parsed, parsed } from '../../../model/input.ts';
 import { EXIT } from '../../../runs/exit.ts';
 import { isDocumentName, pathForMessage, readBytes } from '../../../runs/files.ts';
@@ -16,8 +17,11 @@ import { badInput, orThrow, usageError } from '../../../runs/input-error.ts';
 import { documentKindOf } from '../../../runs/inputs/document-file.ts';
 import { integerFrom } from '../../../runs/inputs/documents.ts';
 import { createSecretHider } from '../../../runs/secrets.ts';
+import { isComposeFile, learnCompose } from '../learn/compose.ts';
+import { learnScript } from '../learn/script.ts';
+import { learnServer } from '../learn/server.ts';
+import { recordingIn } from '../learn/source.ts';
 import { type Containment, decideContainment, specFrom } from '../library/test-effects.ts';
-import { EFFECTS, type EffectsFile, type WrittenOwnService } from '../role.ts';
 
 interface LearnOptions extends Containment {
   readonly serve?: string;
@@ -115,7 +119,7 @@ async function draftEffectsFile(
   if (options.webhook !== undefined && !/^\/\S*$/.test(options.webhook))
     throw usageError('--webhook takes a path, such as /hooks/stripe');
   const bytes = file === undefined ? undefined : orThrow(pathForMessage(file), readBytes(file, LIMITS.failureBytes));
-  const recording = bytes && orThrow(pathForMessage(file ?? ''), EFFECTS.recordingIn(bytes, options.host));
+  const recording = bytes && orThrow(pathForMessage(file ?? ''), recordingIn(bytes, options.host));
   const upstreams = pairsOf('--upstream', options.upstream, /^https?:\/\/[^\s/@]+(\/\S*)?$/);
   const services = Object.entries(upstreams).map(([name, upstream]) => ({ name, upstream }));
   const given = {
@@ -130,8 +134,8 @@ async function draftEffectsFile(
     isContained: (file === undefined || serve !== undefined) && decideContainment(options, { services }),
   };
   return (file ?? serve) === undefined
-    ? EFFECTS.learnScript(given)
-    : EFFECTS.learnServer({ ...given, serve, recording, webhook: options.webhook });
+    ? learnScript(given)
+    : learnServer({ ...given, serve, recording, webhook: options.webhook });
 }
 
 /** The folder of the document to which standard output is redirected, where the system tells it, and else the current one. */
@@ -150,7 +154,7 @@ function learnFromCompose(file: string, bytes: Uint8Array, options: LearnOptions
   /** `createSecretHider` returns a function that masks secrets, so a value is a secret if that function changes it. */
   const looksSecret = (name: string, value: string) => createSecretHider([], {}, [], [[name, value]])(value) !== value;
   const here = folderOfDraft();
-  const draft = EFFECTS.learnCompose({ bytes, path: resolve(file), here, environment: process.env, looksSecret });
+  const draft = learnCompose({ bytes, path: resolve(file), here, environment: process.env, looksSecret });
   print(orThrow(pathForMessage(file), draft).trimEnd());
   printToStderr(`The paths in the draft are right for a file in ${here}.`);
   printToStderr('Check each line under "guessed" and delete it, and add an action; then: finality test effects FILE');
@@ -160,7 +164,7 @@ async function learn(command: readonly string[], options: LearnOptions): Promise
   const file = inputFileIn(command);
   if (file !== undefined && documentKindOf(file) !== 'effects') {
     const bytes = orThrow(pathForMessage(file), readBytes(file, LIMITS.failureBytes));
-    if (EFFECTS.isComposeFile(file, bytes)) return learnFromCompose(file, bytes, options);
+    if (isComposeFile(file, bytes)) return learnFromCompose(file, bytes, options);
   }
   const draft = await withProgressAndInterrupt(async ({ signal, onStart }) => {
     onStart?.();

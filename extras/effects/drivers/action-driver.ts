@@ -12,14 +12,13 @@
  */
 
 import { actionsBefore, followingActionsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
-import type { Action, EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
-import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, type EffectSpec, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../conformance/harness/events/events.ts';
 import type { Sighting } from '../../../conformance/harness/events/records.ts';
 import type { MockCall } from '../../../conformance/harness/mocks/request.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { accountsOf } from '../check/accounts.ts';
-import { check, type Violation } from '../check/check.ts';
+import type { Violation } from '../check/check.ts';
 import { effectsCommittedBy } from '../file/reservations.ts';
 import { stateOf } from '../history/counts.ts';
 import { clientWaitBefore, isSentDuringPreviousWork } from '../history/gaps.ts';
@@ -32,8 +31,10 @@ import type { ClientFactory } from './client.ts';
 import { clientFaultsAt, injectClientFault, type OrderStep, type ServerClientFault } from './client-faults.ts';
 import { type ActionAttempt, ClientPool } from './client-pool.ts';
 import { mayRepeat } from './concurrent-requests.ts';
+import type { Customer } from './customer.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
 import { POSSIBLE_LOGIN, succeedsUnlessSetupFails } from './queries.ts';
+import { verdictAt } from './readings.ts';
 import { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { ClientSession } from './session.ts';
@@ -93,7 +94,7 @@ export class ActionDriver implements Driver {
       if (scope !== null) await this.sendTestedAction();
       if (!context.defersBackgroundWork) context.races.resumeWorker();
       await clients.sendReturnPagesAfterPayment();
-      if (context.isFollowUpEarly) await this.sendEarlyFollowUp();
+      if (context.options.isFollowUpEarly) await this.sendEarlyFollowUp();
       await this.watchBackgroundWork();
     });
     await deliverLateCalls(context);
@@ -108,7 +109,7 @@ export class ActionDriver implements Driver {
       ...this.recorded(),
       ending: JSON.stringify([context.supervisor.restarts, race.points.dueRequest?.name, outcomes]),
       warnings: [...race.warnings, ...this.stayedPendingWarnings(), ...this.refusedFollowUpWarnings()],
-      sequels: this.followUps.map(({ name }) => name),
+      sequels: [...this.followUps, ...this.continuations.map(({ action }) => action)].map(({ name }) => name),
       earlySequels: allowsEarly ? this.earlyFollowUps.map(({ name }) => name) : [],
     };
   }
@@ -161,7 +162,7 @@ export class ActionDriver implements Driver {
     const { context, session } = this;
     const { faults, time } = context;
     await this.awaitBackgroundWork();
-    if (context.followUpAction !== undefined) {
+    if (context.options.followUpAction !== undefined) {
       /** The fault may be at a job that a timer has yet to begin. */
       await session.background.awaitPromisedEffects();
       await faults.within(null, () => this.sendFollowUp());
@@ -171,8 +172,8 @@ export class ActionDriver implements Driver {
       await time.killAndKeepDown(() => {});
       await context.supervisor.ensureRunning();
     }
-    if (!context.skipsFinalWait || (await faults.within(null, () => this.violationsNow())).length > 0) {
-      if (context.skipsFinalWait) await context.supervisor.awaitIdle();
+    if (!context.options.skipsFinalWait || (await faults.within(null, () => this.violationsNow())).length > 0) {
+      if (context.options.skipsFinalWait) await context.supervisor.awaitIdle();
       await session.background.passHorizon();
       /** A rival may have been sent while a call of a late job was paused. */
       await faults.within(null, () => this.finishRace());
@@ -184,14 +185,17 @@ export class ActionDriver implements Driver {
    * customer has paid by then.
    */
   private get nextActions(): readonly Action[] {
-    const { context, tested, race } = this;
+    const { context, tested } = this;
     const { spec, faults, schedule } = context;
     const isAccepted = tested.outcomes.do === 'ok' || tested.isPending === true;
-    const { dueRequest: met } = race.points;
-    const isAlone = met === undefined || met.kind === 'copy' || met.kind === 'webhook';
     const hasLeft = schedule.some(({ fault }) => fault === 'never-returns' || fault === 'needs-action');
-    if (faults.injectedCount === 0 || !isAccepted || !isAlone || hasLeft) return [];
+    if (faults.injectedCount === 0 || !isAccepted || !this.isTestedActionAlone || hasLeft) return [];
     return followingActionsOf(tested.effect, spec).filter((action) => !this.isTaken(action) && action.unpaid !== true);
+  }
+
+  private get isTestedActionAlone(): boolean {
+    const { dueRequest } = this.race.points;
+    return dueRequest === undefined || dueRequest.kind === 'copy' || dueRequest.kind === 'webhook';
   }
 
   private readonly isTaken = (action: Action): boolean => this.clients.attempts.some(({ effect }) => effect === action);
@@ -215,7 +219,7 @@ export class ActionDriver implements Driver {
   private async sendEarlyFollowUp(): Promise<void> {
     const { context, session, clients } = this;
     await session.background.awaitScheduledFault();
-    const followUp = this.earlyFollowUps.find(({ name }) => name === context.followUpAction);
+    const followUp = this.earlyFollowUps.find(({ name }) => name === context.options.followUpAction);
     const send = async () => {
       if (followUp === undefined) return;
       if (context.supervisor.restarts > 0) await clients.logInAgain(followUp);
@@ -228,13 +232,37 @@ export class ActionDriver implements Driver {
     context.resumeBackgroundWork();
   }
 
+  /**
+   * The follow-ups of a run in which a customer has sent two actions in turn, or was refused a commit. They are the actions that come `after` the second
+   * one, or that release the hold. The tested action has had no other fault.
+   */
+  private get continuations(): readonly { readonly customer: Customer; readonly action: Action }[] {
+    const { context, clients } = this;
+    const last = clients.attempts.toSorted((a, b) => (a.began ?? 0) - (b.began ?? 0)).at(-1);
+    const isFollowed = context.schedule.length === 1 && context.schedule[0]?.fault === 'followed';
+    if (last === undefined || last.isRepeat || !isFollowed) return [];
+    const { customer, effect: lastAction, outcomes } = last;
+    const own = clients.attempts.filter((each) => each.customer === customer);
+    const hasSucceeded = (action: Action) => own.some((each) => each.effect === action && each.outcomes.do === 'ok');
+    const isNew = (action: Action) => !own.some(({ effect }) => effect === action) && action.unpaid !== true;
+    const isSecondOfOwn = last !== this.tested && customer === clients.first && hasSucceeded(this.tested.effect);
+    const refusedHolds = outcomes.do === 'refused' ? effectsCommittedBy(lastAction, context.spec) : [];
+    const goesOn = ({ after, claims }: Action) =>
+      (isSecondOfOwn && after.includes(lastAction.name)) || refusedHolds.some((hold) => claims.get(hold) === 'gone');
+    return context.spec.actions
+      .filter((action) => goesOn(action) && isNew(action) && actionsBefore(action, context.spec).every(hasSucceeded))
+      .map((action) => ({ customer, action }));
+  }
+
   private async sendFollowUp(): Promise<void> {
     const { context, clients } = this;
-    const followUp = this.followUps.find(({ name }) => name === context.followUpAction);
-    if (followUp === undefined || !(await this.isTestedActionDone())) return;
+    const continuation = this.continuations.find(({ action }) => action.name === context.options.followUpAction);
+    const followUp = continuation?.action ?? this.followUps.find(({ name }) => name === context.options.followUpAction);
+    const customer = continuation?.customer ?? clients.first;
+    if (followUp === undefined || (continuation === undefined && !(await this.isTestedActionDone()))) return;
     if (context.supervisor.restarts > 0) await clients.logInAgain(followUp);
-    if (!(await succeedsUnlessSetupFails(clients.takePrerequisitesOf(clients.first, followUp)))) return;
-    await clients.takeUntestedAction(clients.first, followUp, 'in time');
+    if (!(await succeedsUnlessSetupFails(clients.takePrerequisitesOf(customer, followUp)))) return;
+    await clients.takeUntestedAction(customer, followUp, 'in time');
     await clients.sendReturnPagesAfterPayment();
     await this.awaitBackgroundWork();
   }
@@ -243,7 +271,8 @@ export class ActionDriver implements Driver {
   private async isTestedActionDone(): Promise<boolean> {
     const { context, tested } = this;
     if (tested.outcomes.do === 'ok') return true;
-    const accounts = accountsOf(context.spec, context.history(await this.recordedWithReading()));
+    const [end, soFar] = [await this.snapshot('end'), this.recorded()];
+    const accounts = accountsOf(context.spec, context.history({ ...soFar, snapshots: [...soFar.snapshots, end] }));
     const claimed = accounts.filter(
       ({ order, effect }) => order.name === tested.name && tested.effect.claims.has(effect.name),
     );
@@ -256,13 +285,13 @@ export class ActionDriver implements Driver {
   private refusedFollowUpWarnings(): readonly Remark[] {
     const { context, clients, tested } = this;
     const { effect: followUp, outcomes } =
-      clients.attempts.find(({ effect }) => effect.name === context.followUpAction) ?? {};
+      clients.attempts.find(({ effect }) => effect.name === context.options.followUpAction) ?? {};
     const shouldSucceed =
       followUp?.after.includes(tested.effect.name) && followUp.atMost !== 0 && !context.isClientLate;
     const isStuck = shouldSucceed && tested.outcomes.do === 'ok' && outcomes?.do === 'refused';
-    if (!isStuck || context.isFollowUpEarly) return [];
-    const text = `${tested.effect.name} had succeeded, and then ${context.followUpAction} was refused, unlike without faults`;
-    return [remark('next-action-refused', text, { subject: context.followUpAction })];
+    if (!isStuck || context.options.isFollowUpEarly || !this.isTestedActionAlone) return [];
+    const text = `${tested.effect.name} had succeeded, and then ${context.options.followUpAction} was refused, unlike without faults`;
+    return [remark('next-action-refused', text, { subject: context.options.followUpAction })];
   }
 
   /**
@@ -280,7 +309,7 @@ export class ActionDriver implements Driver {
       clients.activeCustomers = clients.customers;
       await session.deliveries.drain();
       await session.awaitWorker();
-      const hasSettled = context.skipsFinalWait || hasWorker(context.spec);
+      const hasSettled = context.options.skipsFinalWait || hasWorker(context.spec);
       await (hasSettled ? context.supervisor.ensureRunning() : context.supervisor.awaitIdle());
       await race.rivalEnded;
     } while (race.unfinishedRequest !== undefined);
@@ -302,16 +331,9 @@ export class ActionDriver implements Driver {
 
   /** What the checker would find if the run ended here. It only decides how the run goes on. */
   private async violationsNow(): Promise<readonly Violation[]> {
-    const { context } = this;
-    const recorded = await this.recordedWithReading();
-    return check(context.spec, context.history(recorded, await context.deployment.hasUndecidedTransaction()))
-      .violations;
-  }
-
-  private async recordedWithReading(): Promise<ClientHistory> {
     const end = await this.snapshot('end');
-    const soFar = this.recorded();
-    return { ...soFar, snapshots: [...soFar.snapshots, end] };
+    const hasPrepared = await this.context.deployment.hasUndecidedTransaction();
+    return verdictAt(end, this.context, { recorded: () => this.recorded() }, { hasPrepared }).violations;
   }
 
   private snapshot(moment: RecordsSnapshot['moment']): Promise<RecordsSnapshot> {

@@ -11,7 +11,7 @@
  * In the third and the fourth case, the request is called a *rival*. `concurrent-requests.ts` explains the kinds of requests.
  *
  * `points.planned` is the request that must be prepared. If it has `isLateWebhook`, its action is taken beforehand, and its withheld webhooks are what races.
- * A run with `context.preparedRequestName` prepares that request only to collect its fault points. The verb of every action is `do`.
+ * A run with `context.options.preparedRequestName` prepares that request only to collect its fault points. The verb of every action is `do`.
  */
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -196,8 +196,8 @@ export class ActionRace {
     if (points.dueRequest !== undefined || this.tested.began === undefined) return undefined;
     /** A run with `preparedRequestName` only collects the points for that request. If it could not be prepared, it must not get any. */
     const isUnprepared = this.second === undefined && !points.planned?.isLateWebhook;
-    if (context.preparedRequestName !== undefined && isUnprepared) return undefined;
-    if (context.preparedRequestName !== undefined && context.isFaultless) return this.tryCancel(arrival);
+    if (context.options.preparedRequestName !== undefined && isUnprepared) return undefined;
+    if (context.options.preparedRequestName !== undefined && context.isFaultless) return this.tryCancel(arrival);
     if (context.faults.isRetry('rival', place) || !points.isDue(place, 'rival', label)) return undefined;
     const run = () => (points.isAfterDelay ? this.runRivalAfterDelay(arrival) : this.runRival(arrival));
     return this.isOfJob(arrival) ? context.races.runAsForcedRace(run) : run();

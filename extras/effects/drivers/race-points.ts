@@ -39,11 +39,11 @@ export class RacePoints {
   private readonly candidates: readonly ConcurrentRequest[];
 
   constructor(session: ClientSession, tested: ActionAttempt) {
-    const { spec, root, schedule, preparedRequestName: beside } = session.context;
+    const { spec, root, schedule, options } = session.context;
     this.session = session;
     this.tested = tested;
     this.candidates = concurrentRequestsFor(tested.effect, spec, root);
-    const plannedNames = [beside, ...schedule.map(({ at }) => parsePoint(at).companion)];
+    const plannedNames = [options.preparedRequestName, ...schedule.map(({ at }) => parsePoint(at).companion)];
     this.planned = this.candidates.find(({ kind, name }) => kind !== 'webhook' && plannedNames.includes(name));
     const delay = schedule.find(({ fault }) => fault === 'time-passes');
     const delayed = delay && parsePoint(delay.at);

@@ -70,7 +70,7 @@ const asSuccess = (operation: ClientOperation): ClientOperation =>
 export function verdictAt(
   reading: RecordsSnapshot,
   context: RunParts,
-  observer: DriverObserver,
+  observer: Pick<DriverObserver, 'recorded'>,
   { countsPendingAsDone = false, hasPrepared = false } = {},
 ): Verdict {
   const soFar = observer.recorded();

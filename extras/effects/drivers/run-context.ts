@@ -61,24 +61,18 @@ function unknownHostText(name: string, caller: string, { services, ownServices, 
 }
 
 export class RunContext {
-  // These come from `RunOptions`, which explains them.
+  readonly options: RunOptions;
+  // These come from the options, with their defaults.
   readonly spec: Spec;
   readonly here: string;
   readonly deployment: Deployment;
   readonly schedule: FaultSchedule;
   readonly root: Baseline | undefined;
   readonly action: Action | undefined;
-  readonly preparedRequestName: string | undefined;
-  readonly skipsFinalWait: boolean;
-  readonly isOutageLong: boolean;
   readonly gaps: ClientWaits;
   readonly isClientLate: boolean;
-  readonly retriesAfterLongPauses: boolean;
-  private readonly variant: ClientVariant | undefined;
   /** The alternative choices of the client with which this run would have taken another course. The search runs each of them later. */
   readonly untriedVariants = new Set<ClientVariant>();
-  readonly followUpAction: string | undefined;
-  readonly isFollowUpEarly: boolean;
   readonly grain: ClockStepSize;
 
   readonly nonce = newNonce();
@@ -126,21 +120,15 @@ export class RunContext {
 
   constructor(options: RunOptions) {
     const { spec, deployment, schedule, root } = options;
+    this.options = options;
     this.spec = spec;
     this.here = options.here;
     this.deployment = deployment;
     this.schedule = schedule;
     this.root = root;
     this.action = options.action;
-    this.preparedRequestName = options.preparedRequestName;
-    this.skipsFinalWait = options.skipsFinalWait ?? false;
-    this.isOutageLong = options.isOutageLong ?? false;
     this.gaps = options.gaps ?? root?.gaps ?? {};
-    this.variant = options.variant;
-    this.retriesAfterLongPauses = options.retriesAfterLongPauses ?? false;
-    this.isClientLate = options.isClientLate === true || this.retriesAfterLongPauses;
-    this.followUpAction = options.followUpAction;
-    this.isFollowUpEarly = options.isFollowUpEarly ?? false;
+    this.isClientLate = options.isClientLate === true || options.retriesAfterLongPauses === true;
     this.grain = options.grain ?? 'coarse';
     this.faults = new FaultPoints(schedule, {
       isSpared: (place) => this.time?.exemptsFromFaults(place) === true,
@@ -180,7 +168,7 @@ export class RunContext {
    * waits for no background work, and no job begins.
    */
   get defersBackgroundWork(): boolean {
-    return this.isFollowUpEarly && this.faults.injectedCount > 0 && !this.hasOvertaken;
+    return this.options.isFollowUpEarly === true && this.faults.injectedCount > 0 && !this.hasOvertaken;
   }
 
   resumeBackgroundWork(): void {
@@ -223,8 +211,8 @@ export class RunContext {
 
   /** Whether this run takes the variant. If not, the search learns that the variant needs a run. */
   choosesVariant(variant: ClientVariant): boolean {
-    if (variant !== this.variant) this.untriedVariants.add(variant);
-    return variant === this.variant;
+    if (variant !== this.options.variant) this.untriedVariants.add(variant);
+    return variant === this.options.variant;
   }
 
   /** The history up to now. */
@@ -238,7 +226,7 @@ export class RunContext {
       isFaultless: this.isFaultless,
       clientFault,
       hasClockJumped: this.time?.jumpMs !== undefined || this.isClientLate,
-      ...(this.isOutageLong && { hasLongOutage: true }),
+      ...(this.options.isOutageLong && { hasLongOutage: true }),
       ...(!this.scheduler.isVirtual && { isInRealTime: true }),
       ...(this.scheduler.sleepLoops.lostCases && { lostCases: this.scheduler.sleepLoops.lostCases }),
       hasRecovered: this.phase === 'recover',
@@ -284,7 +272,9 @@ export class RunContext {
   }
 
   outageLimitsOf(fault: FaultName): OutageLimits {
-    return this.isOutageLong ? longOutageOf(this.spec, fault, this.scheduler.isVirtual) : usualOutageOf(this.spec);
+    return this.options.isOutageLong
+      ? longOutageOf(this.spec, fault, this.scheduler.isVirtual)
+      : usualOutageOf(this.spec);
   }
 
   /** Waits for work of the program, whose sleeps are skipped meanwhile. With a `name`, it is a request, whose duration is noted. */

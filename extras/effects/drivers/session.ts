@@ -175,7 +175,7 @@ export class ClientSession {
   async sendBeforeBackgroundWork(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
     await waitUntilOnlyPolling(context);
-    const text = `sends ${context.followUpAction} before the background work is done`;
+    const text = `sends ${context.options.followUpAction} before the background work is done`;
     context.record({ type: 'note', kind: 'other', party: CLIENT, text, isInjection: true });
     order.isEarly = true;
     await this.sendOnce(order, verb);
@@ -213,10 +213,10 @@ export class ClientSession {
    * No wait helps against an error that is stored under a key. And if two requests have only raced, a 409 is the usual response to the loser.
    */
   private async askAgainLater(order: ClientOrder, verb: WritingVerb): Promise<void> {
-    const { events, schedule, retriesAfterLongPauses: isPatient, spec, unansweredRequests: unanswered } = this.context;
+    const { events, schedule, options, spec, unansweredRequests: unanswered } = this.context;
     const wasDisturbed = events.some(isFault) || schedule.some(({ fault }) => fault === 'hang-up');
     if (!this.needsTry(order, verb) || !wasDisturbed || hasErrorStoredUnderKey(events)) return;
-    for (const delayMs of isPatient ? retryDelaysOf(spec) : []) {
+    for (const delayMs of options.retriesAfterLongPauses ? retryDelaysOf(spec) : []) {
       await this.background.letTimePass(delayMs);
       await this.sendAfterPause(order, verb);
       await this.deliveries.flush();

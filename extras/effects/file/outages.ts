@@ -5,8 +5,7 @@
 
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
-import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { hasWorker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 
 /** An outage ends after this many tries or this many ms, whichever comes first. */

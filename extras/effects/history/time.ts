@@ -10,7 +10,7 @@ import { type CallEvent, CLOCK, type Event, type NoteEvent } from '../../../conf
 export const timeOf = ({ at }: Event): number => at ?? Number.MAX_VALUE;
 export const sentAt = (call: CallEvent): number => call.sentAt ?? timeOf(call);
 export const doneAt = (call: CallEvent): number => call.doneAt ?? timeOf(call);
-export const endOf = (call: CallEvent): number => call.endedAt ?? timeOf(call);
+export const endOf = (event: Event): number => (event.type === 'late' ? undefined : event.endedAt) ?? timeOf(event);
 
 export const isClockStep = (event: Event): boolean => event.type === 'note' && event.passedMs !== undefined;
 

@@ -1,10 +1,13 @@
 /**
  * The library function behind `finality test effects`. It reads an effects file, makes the plan and the record of the run, and starts the search over the
- * faults at the program's calls. `EFFECTS` is the engine in `extras/`. A `Spec` is the file with its defaults filled in, and `written` is the file as the user
+ * faults at the program's calls. A `Spec` is the file with its defaults filled in, and `written` is the file as the user
  * wrote it.
  */
 
 import { dirname, resolve } from 'node:path';
+import { EFFECTS_FILE } from '../../../conformance/harness/effects-file/reader/read.ts';
+import { flowPartsOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../../conformance/harness/search/faults.ts';
 import { readerFromSchema } from '../../../model/files/document.ts';
 import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
@@ -35,7 +38,13 @@ import { secretHiderForRun } from '../../../runs/run-secrets.ts';
 import type { SecretHider } from '../../../runs/secrets.ts';
 import { refuseOverwriting } from '../../../runs/store/results.ts';
 import { headerOfTest } from '../../../runs/store/run-header.ts';
-import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../role.ts';
+import { withClientPlayed } from '../learn/client.ts';
+import { whyNotContained } from '../sandbox/network.ts';
+import { needForOwnHosts } from '../sandbox/topology.ts';
+import { type EffectsPlan, ROLE, type SavedFailure, SUITE, savedFailureSchema } from '../search/plan.ts';
+import type { EffectsResult } from '../search/result.ts';
+import { scopeOf } from '../search/scope.ts';
+import { searchEffects } from '../search/search.ts';
 
 type Shared =
   | 'jobs'
@@ -103,12 +112,12 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   const plan = planOf(pathForRecord(path), digestOfAll(digestedFiles(files)), spec, options);
   const header = headerOfTest({ files: [...files, ...filesOfOptions(options)], program }, plan, shard);
   /** The test's fingerprint uses the file as it is written, because what a client sends may differ from run to run. */
-  const { written = {} } = spec.client === undefined ? spec : readDocumentOrThrow(path, EFFECTS.file);
+  const { written = {} } = spec.client === undefined ? spec : readDocumentOrThrow(path, EFFECTS_FILE);
   const run = openRecordOfTest(
     {
       ...header,
       test: {
-        ...normalFormOfFile(EFFECTS.name, spec.source.file),
+        ...normalFormOfFile(ROLE, spec.source.file),
         ...normalFormOfScripts(written, path),
         ...formOfOrder(spec),
       },
@@ -120,7 +129,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   const conceal = concealingOf(spec);
   try {
     const found = await runUntilSignalOrTimeout(options, seconds, ({ signal }) =>
-      EFFECTS.search(plan, {
+      searchEffects(plan, {
         spec,
         here,
         jobs,
@@ -152,9 +161,9 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
 }
 
 /** Returns the faults that `--only` leaves out. They are added to the file's `without`, so that the CI gate sees that they were not tried. */
-function faultsBeside({ only, powerLoss }: EffectsOptions): typeof EFFECTS.faults {
+function faultsBeside({ only, powerLoss }: EffectsOptions): typeof FAULT_NAMES {
   if (only === undefined) return [];
-  const faults = [...EFFECTS.faults, ...(powerLoss === true ? EFFECTS.syncFaults : [])];
+  const faults = [...FAULT_NAMES, ...(powerLoss === true ? SYNC_FAULT_NAMES : [])];
   const names = String(only)
     .split(',')
     .map((name) => name.trim());
@@ -168,16 +177,12 @@ function faultsBeside({ only, powerLoss }: EffectsOptions): typeof EFFECTS.fault
 }
 
 /** Reads an effects file. If it has a `client`, that client is run once, and its requests complete the spec. */
-export async function specFrom(
-  path: string,
-  options: RunOptions & Containment,
-  seconds?: number,
-): Promise<EffectsSpec> {
-  const spec = readDocumentOrThrow(path, EFFECTS.file);
+export async function specFrom(path: string, options: RunOptions & Containment, seconds?: number): Promise<Spec> {
+  const spec = readDocumentOrThrow(path, EFFECTS_FILE);
   if (spec.client === undefined) return spec;
   const place = { here: resolve(dirname(path)), isContained: decideContainment(options, spec) };
   return runUntilSignalOrTimeout(options, seconds, async ({ signal }) => {
-    const played = await EFFECTS.withClientPlayed(spec, { ...place, signal });
+    const played = await withClientPlayed(spec, { ...place, signal });
     if (signal.aborted)
       throw new InputError(
         path,
@@ -194,10 +199,10 @@ function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unkn
   return { ...conceal(Object(run)), points, broken, alsoBroken, ending: end };
 }
 
-const routesOf = (spec: EffectsSpec) => [...spec.effects, ...EFFECTS.flowPartsOf(spec)].flatMap(({ routes }) => routes);
+const routesOf = (spec: Spec) => [...spec.effects, ...flowPartsOf(spec)].flatMap(({ routes }) => routes);
 
 /** Returns the commands of the file that do not start one of the user's services. */
-function otherCommandsOf(spec: EffectsSpec): readonly string[] {
+function otherCommandsOf(spec: Spec): readonly string[] {
   const { client, setup, recover, installed, services } = spec;
   const commands = [
     client,
@@ -210,10 +215,10 @@ function otherCommandsOf(spec: EffectsSpec): readonly string[] {
   return commands.filter((command) => command !== undefined);
 }
 
-const concealingOf = ({ written }: EffectsSpec): SecretHider => secretHiderForRun({ described: written });
+const concealingOf = ({ written }: Spec): SecretHider => secretHiderForRun({ described: written });
 
 /** Returns the effects file and the files that its commands name. They count as the program only if every service's command names a program file. */
-function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[]): TargetFiles {
+function namedFiles(path: string, spec: Spec, sources: readonly string[]): TargetFiles {
   const here = dirname(path);
   const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => filesOfCommand(run, here, cwd));
   const others = otherCommandsOf(spec).map((run) => filesOfCommand(run, here, spec.cwd));
@@ -224,11 +229,11 @@ function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[])
 }
 
 /** The order of a file's fields means nothing, except that the first service gets the requests or is the script, unless a migration has put it first. */
-const formOfOrder = ({ source, ownServices: [first] }: EffectsSpec): TestForm =>
+const formOfOrder = ({ source, ownServices: [first] }: Spec): TestForm =>
   `/services/${first.name}` in source.origins ? {} : { 'the first service': shortDigest(first.name) };
 
-interface Reach extends Partial<Pick<EffectsSpec, 'server'>> {
-  readonly services: readonly Pick<EffectsSpec['services'][number], 'name' | 'upstream'>[];
+interface Reach extends Partial<Pick<Spec, 'server'>> {
+  readonly services: readonly Pick<Spec['services'][number], 'name' | 'upstream'>[];
 }
 
 const LOOPBACK = /^https?:\/\/(127\.0\.0\.1|localhost|\[::1\])(:\d+)?(\/|$)/;
@@ -251,7 +256,7 @@ export function decideContainment(
     running === undefined
       ? contain === false
         ? '--no-contain was given'
-        : EFFECTS.whyNotContained()
+        : whyNotContained()
       : 'the server is running already';
   if (contain === true && why !== null) throw usageError(`--contain: ${why}`);
   if (why !== null && contain !== false && needForOwnHosts !== undefined)
@@ -273,9 +278,9 @@ export function decideContainment(
 }
 
 const failureFrom = (path: string): SavedFailure =>
-  readDocumentOrThrow(path, { name: 'saved failure of effects', read: readerFromSchema(EFFECTS.failureSchema) });
+  readDocumentOrThrow(path, { name: 'saved failure of effects', read: readerFromSchema(savedFailureSchema) });
 
-function planOf(target: string, digest: string | null, spec: EffectsSpec, options: EffectsOptions): EffectsPlan {
+function planOf(target: string, digest: string | null, spec: Spec, options: EffectsOptions): EffectsPlan {
   const { schedule, corpus, runs } = options;
   const depth = integerFrom('--depth', options.depth ?? (runs === undefined ? DEPTH : 3), 1, 3);
   if (runs !== undefined && depth < 3)
@@ -284,14 +289,14 @@ function planOf(target: string, digest: string | null, spec: EffectsSpec, option
     schedule === undefined ? null : (isFolder(schedule) ? documentsInCorpus(schedule) : [schedule]).map(failureFrom);
   const saved = only !== null || corpus === undefined ? [] : documentsInCorpus(corpus).map(failureFrom);
   const samples = depth < 3 ? 0 : integerFrom('--runs', runs ?? SAMPLES, 1, 1_000_000);
-  const isContained = decideContainment(options, spec, EFFECTS.needForOwnHosts(spec));
+  const isContained = decideContainment(options, spec, needForOwnHosts(spec));
   const powerLoss = options.powerLoss === true || only?.some((each) => each.options !== undefined) === true;
   return {
-    role: EFFECTS.name,
+    role: ROLE,
     target,
     digest,
-    suite: EFFECTS.suite,
-    ...EFFECTS.scopeOf(spec, isContained, powerLoss),
+    suite: SUITE,
+    ...scopeOf(spec, isContained, powerLoss),
     ...(powerLoss && { powerLoss }),
     ...(options.realTime === true && { realTime: true }),
     isContained,

@@ -3,9 +3,9 @@
  * that to tell a worker's calls from a server's when both share one address. It works only on Linux.
  */
 
-import { readdirSync, readlinkSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { readProcFile, undefinedIfThrows } from '../../../conformance/io/launch/tree.ts';
+import { socketsOf } from '../../../conformance/io/launch/sockets.ts';
+import { readProcFile } from '../../../conformance/io/launch/tree.ts';
 
 export const CAN_IDENTIFY_CALLING_PROCESS: boolean = process.platform === 'linux';
 
@@ -23,7 +23,7 @@ const afterColon = (column = ''): number => Number.parseInt(column.slice(column.
 /** Which of the processes has the other end of a connection that the harness has accepted. All must be in one network. */
 function ownerOf(pids: readonly number[], { remotePort, localPort }: Socket): number | undefined {
   if (pids.length === 0) return undefined;
-  const owners = new Map(pids.flatMap((pid) => openFilesOf(pid).map((file) => [file, pid] as const)));
+  const owners = new Map(pids.flatMap((pid) => socketsOf(pid).map((file) => [file, pid] as const)));
   const found = socketSeenBy(pids[0], (columns) => {
     const hasPorts =
       afterColon(columns[LOCAL_ADDRESS]) === remotePort && afterColon(columns[REMOTE_ADDRESS]) === localPort;
@@ -40,7 +40,7 @@ export const hasUnreadRequest = (pid: number, port: number): boolean =>
   undefined;
 
 export function listeningPortsOf(pids: readonly number[]): readonly number[] {
-  const openFiles = new Set(pids.flatMap(openFilesOf));
+  const openFiles = new Set(pids.flatMap(socketsOf));
   return ['tcp', 'tcp6']
     .flatMap((table) => socketsIn(table, pids[0]))
     .filter((columns) => columns[STATE] === LISTENING && openFiles.has(`socket:[${columns[INODE]}]`))
@@ -59,11 +59,4 @@ function socketSeenBy(
   isWanted: (columns: readonly string[]) => boolean,
 ): readonly string[] | undefined {
   return socketsIn('tcp', pid).find(isWanted) ?? socketsIn('tcp6', pid).find(isWanted);
-}
-
-function openFilesOf(pid: number): readonly string[] {
-  const descriptors = undefinedIfThrows(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
-  return descriptors.flatMap(
-    (descriptor) => undefinedIfThrows(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) ?? [],
-  );
 }

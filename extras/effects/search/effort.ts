@@ -4,8 +4,7 @@
  */
 
 import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
-import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { databasesOf } from '../../../conformance/harness/effects-file/spec.ts';
+import { databasesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Effort, effortOfLimits } from '../../../properties/results/effort.ts';
 import { hasRedis } from '../file/queries.ts';
 

@@ -10,8 +10,7 @@ import { type NotSeenLine, notSeenLine, type UnseenCode } from '../history/unsee
 import { isSingleFaultAtSqlite, missedScheduledFault } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
 import { plannedUnseenOf } from './plan-migration.ts';
-import type { RunSummary } from './run.ts';
-import { hasSqliteFaultPoint } from './run.ts';
+import { hasSqliteFaultPoint, type RunSummary } from './run.ts';
 import type { ScheduleWithRun } from './tree/tree.ts';
 
 /** The first of `nodes` must be the run without faults. */

@@ -8,7 +8,7 @@ import { longOutageOf, usualOutageOf } from '../file/outages.ts';
 import type { RunOnce } from './gap-search.ts';
 import type { RunRequest } from './job.ts';
 import { missedScheduledFault } from './levels.ts';
-import type { RunSummary } from './run.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 
 /**
  * Runs the schedule, and runs it again with the long outage if that is called for. The replay of a stored failure also goes through
@@ -47,7 +47,6 @@ export async function runWithLongOutageIfNeeded(
 function needsLongOutage(usual: RunSummary, { schedule }: RunRequest, spec: Spec): boolean {
   const [outage, ...otherFaults] = schedule;
   if (outage === undefined || otherFaults.length > 0) return false;
-  const hasPassed = usual.broken.length === 0 && usual.unjudged === null;
-  if (!hasPassed || usual.hasOutlastedOutage !== true) return false;
+  if (!hasPassed(usual) || usual.hasOutlastedOutage !== true) return false;
   return !isDeepStrictEqual(longOutageOf(spec, outage.fault, usual.time !== undefined), usualOutageOf(spec));
 }

@@ -9,7 +9,7 @@ import { unseenSchema } from '../history/unseen.ts';
 
 export const ROLE = 'effects';
 /** The version of the suite. It rises with every change of what is tried or checked. */
-export const SUITE = '0.10';
+export const SUITE = '0.11';
 
 const text = z.string().max(4_096);
 

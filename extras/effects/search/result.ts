@@ -147,9 +147,7 @@ export function resultOf(
       .slice(0, 1)
       .map(remarkOnUnrepeated),
     ...remarksOfRuns(nodes),
-    ...[...idleCallsText(nodes), ...timerCallsText(nodes), ...portMessagesText(nodes)].map((text) =>
-      remark('faults-left-out', text),
-    ),
+    ...faultsLeftOutIn(nodes),
   ];
   const result: ConformanceResult = {
     target: plan.target,
@@ -297,29 +295,24 @@ function remarksOfRuns(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly 
   });
 }
 
-/** This and the next two functions word a note about calls that did not get all their faults. */
-function idleCallsText(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly string[] {
-  const calls = new Set(nodes.flatMap(({ run }) => run.idle ?? []));
-  const names = [...calls].sort().map((call) => `"${call}"`);
-  return calls.size === 0
-    ? []
-    : [`reads and statements that the idle program repeats got no faults: ${names.join(', ')}`];
-}
-
-function timerCallsText(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly string[] {
-  const missed = nodes.filter((node) => missedScheduledFault(node) && isSingleFaultAtWorkerTimer(node, nodes[0]?.run));
-  const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
-  return places.size === 0
-    ? []
-    : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
-}
-
-function portMessagesText(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly string[] {
-  const missed = nodes.filter((node) => missedScheduledFault(node) && isSingleFaultAtAllowedPort(node));
-  const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
-  return places.size === 0
-    ? []
-    : [`messages that come only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
+/** Returns the notes about calls that did not get all their faults. */
+function faultsLeftOutIn(nodes: readonly ScheduleWithRun<RunSummary>[]): readonly Remark[] {
+  const note = (text: string, names: readonly string[]) =>
+    names.length === 0 ? [] : [remark('faults-left-out', `${text}: ${[...new Set(names)].join(', ')}`)];
+  const placesOf = (missed: typeof nodes) =>
+    missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place).sort();
+  const idleCalls = nodes
+    .flatMap(({ run }) => run.idle ?? [])
+    .sort()
+    .map((call) => `"${call}"`);
+  const missed = nodes.filter(missedScheduledFault);
+  const atTimers = placesOf(missed.filter((node) => isSingleFaultAtWorkerTimer(node, nodes[0]?.run)));
+  const atPorts = placesOf(missed.filter(isSingleFaultAtAllowedPort));
+  return [
+    ...note('reads and statements that the idle program repeats got no faults', idleCalls),
+    ...note('statements that the worker sends only in some runs got not all their faults', atTimers),
+    ...note('messages that come only in some runs got not all their faults', atPorts),
+  ];
 }
 
 /** Returns how much time after a fault every run has covered. That is infinite unless the clock has left a loop of sleeps unfinished. */

@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { EFFECTS_HELP } from '../../../bin/commands/test-help.ts';
-import { EFFECTS } from '../../../extras/effects/role.ts';
+import { EFFECTS_FILE } from '../../../conformance/harness/effects-file/reader/read.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { EXAMPLES } from './examples.ts';
 
 const problemsIn = (text: string) => {
-  const read = readDocument(Buffer.from(text), EFFECTS.file);
+  const read = readDocument(Buffer.from(text), EFFECTS_FILE);
   return read.ok ? [] : read.problems;
 };
 

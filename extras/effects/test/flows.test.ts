@@ -1,15 +1,15 @@
 /** Files with actions: those that are stored stay valid, bad ones are refused, and answers make the right claims. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { EFFECTS_FILE } from '../../../conformance/harness/effects-file/reader/read.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallOutcome, EffectState } from '../../../conformance/harness/events/events.ts';
 import { expectationOf } from '../../../extras/effects/check/expectations.ts';
-import { EFFECTS } from '../../../extras/effects/role.ts';
 import { readDocument } from '../../../model/files/document.ts';
 
 const textOf = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 const problemsIn = (text: string) => {
-  const read = readDocument(Buffer.from(text), EFFECTS.file);
+  const read = readDocument(Buffer.from(text), EFFECTS_FILE);
   return read.ok ? [] : read.problems.map(({ reason, remedy }) => `${reason} ${remedy}`);
 };
 

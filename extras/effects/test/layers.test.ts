@@ -33,8 +33,7 @@ function offencesOf(source: Source): string[] {
   if (!LAYERS.includes(own)) return [`${own} is no layer`];
   return imports(source).flatMap((each) => {
     const imported = target(source, each) ?? each.from;
-    const isUpwards =
-      LAYERS.indexOf(folderOf(imported) ?? own) > LAYERS.indexOf(own) || imported.endsWith('effects/role.ts');
+    const isUpwards = LAYERS.indexOf(folderOf(imported) ?? own) > LAYERS.indexOf(own);
     return isUpwards || (PURE.includes(own) && IMPURE.test(imported)) ? `${source.path} imports ${imported}` : [];
   });
 }

@@ -9,14 +9,14 @@ import type { OlderFile } from '../../../conformance/harness/effects-file/migrat
 import { FAULT_NAMES, type FaultName } from '../../../conformance/harness/search/faults.ts';
 import { adviseByCode } from '../../../extras/effects/advice/reasons.ts';
 import { type EffectsOptions, type EffectsTested, testEffects } from '../../../extras/effects/library/test-effects.ts';
-import { EFFECTS } from '../../../extras/effects/role.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { orThrow } from '../../../runs/input-error.ts';
+import { whyNotContained } from '../sandbox/network.ts';
 
 export const PROGRAMS = fileURLToPath(new URL('programs', import.meta.url));
 
 /** Some machines, such as containers, allow no namespaces. There the programs run on loopback without one. */
-export const CAN_CONTAIN = EFFECTS.whyNotContained() === null;
+export const CAN_CONTAIN = whyNotContained() === null;
 
 export const HEAD = { format: 'composite-finality/effects', version: 1 } as const;
 

@@ -9,7 +9,7 @@ import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
 export const EFFECTS_REMARKS = {
   'no-outcome': warning(
-    'A request gets no clear response at any retry, long after the last fault. The subject is the action or the effect.',
+    'A request gets no clear response at any retry, not even after the last fault has ended. The subject is the action or the effect.',
   ),
   'repeat-refused': warning('A request has succeeded, and its duplicate gets an error. The subject is the effect.'),
   'unsafe-repeat': warning(
@@ -54,6 +54,9 @@ export const EFFECTS_REMARKS = {
   'path-not-reached': notTested('The program never came to a path, such as giving up after an outage.'),
   'real-time': notTested('The run needed real time, or could not judge long waits.'),
   'field-never-seen': notTested('No run has seen what a field of the file names.'),
+  'refused-after-other-action': note(
+    'An action that succeeds alone is refused after another action of its customer. The subject is the refused action.',
+  ),
   'effects-file': note('A field of the file has no effect, or the file lacks a route that the program calls.'),
   'database-server': note('The run has changed your own database server, or could guard it only weakly.'),
   'failure-moved': note('A saved failure now happens at another fault point.'),

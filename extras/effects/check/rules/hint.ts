@@ -3,8 +3,7 @@
  * a tool without an idempotency key, so the hint must be true. The same account also violates SAGA-DOUBLE, but this rule is reported instead.
  */
 import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import { requestsFor } from '../../../../conformance/harness/events/events.ts';
-import { type ClientOperation, operationsFor, type RunHistory } from '../../history/history.ts';
+import { type ClientOperation, operationsFor, type RunHistory, requestsOf } from '../../history/history.ts';
 import { doubledText, namesOf } from '../counting.ts';
 import { violatesSagaRule } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
@@ -12,10 +11,8 @@ import type { Rule } from '../rule.ts';
 /** Without a key, only the hint makes a client repeat a call. */
 const reliesOnHints = ({ kind, key }: Spec): boolean => kind === 'mcp' && key === undefined;
 
-function isRepeatedOnHint({ isHinted, name, verb, order }: ClientOperation, { events }: RunHistory): boolean {
-  const tries = requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);
-  return isHinted === true && tries.length > 1;
-}
+const isRepeatedOnHint = (operation: ClientOperation, history: RunHistory): boolean =>
+  operation.isHinted === true && requestsOf(operation, history).length > 1;
 
 export const HINT: Rule = {
   statement: 'A tool that states idempotentHint has no further effect when it is called again.',

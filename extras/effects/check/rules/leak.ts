@@ -1,6 +1,6 @@
 /**
  * SAGA-LEAK: an effect or a hold is left although the program said that nothing is, as when a checkout reports failure and its charge stays. Three special
- * cases count too: the rest of a partly captured hold, a hold whose request can never complete, and a prepared transaction that is left in the database.
+ * cases count too: the rest of a partly captured hold, a hold that can never be committed, and a prepared transaction that is left in the database.
  *
  * The *rest* of a hold is the amount that a partial capture has not taken. An account's `promise` is a clause such as "the program reported failure". Under
  * the fault `late`, a request takes effect after its caller has given up. `isToStoreOrOwnService` holds for calls to stores, brokers and the user's other
@@ -24,6 +24,7 @@ import {
 import { type Account, holdRemaindersOf } from '../accounts.ts';
 import { leftOverText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
 import { violatesSagaRule } from '../monitors.ts';
+import { holdAfterRefusedCommit } from '../refusals.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
 const PREPARED_TRANSACTION: RuleViolation = {
@@ -38,12 +39,14 @@ export const LEAK: Rule = {
   cases: (spec) => namesOf(requiredEffectsOf(spec)),
   check({ spec, accounts, history }) {
     const leaks = accounts.filter((account) => violatesSagaRule('SAGA-LEAK', account));
+    const leftHold = (account: Account) =>
+      restLeft(account, spec, history) ??
+      strandedHold(account, history) ??
+      holdAfterRefusedCommit(account, spec, history);
     const isTransactionLeft = history.hasPreparedTransaction && !hasUndecidedHold(history);
     return [
       ...leaks.map((account) => violationOf(account, leftOverText(account))),
-      ...accounts.flatMap((account) =>
-        leaks.includes(account) ? [] : (restLeft(account, spec, history) ?? strandedHold(account, history) ?? []),
-      ),
+      ...accounts.filter((account) => !leaks.includes(account)).flatMap((account) => leftHold(account) ?? []),
       ...(isTransactionLeft ? [PREPARED_TRANSACTION] : []),
     ];
   },

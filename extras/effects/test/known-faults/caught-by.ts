@@ -1,7 +1,7 @@
 /** The file `caught-by.json` of a batch in extras/effects/test/corpus/effects/, which has the schedule that shows each known fault. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { inCorpus } from '../../../../test/corpus.ts';
-import type { SavedFailure } from '../../role.ts';
+import type { SavedFailure } from '../../search/plan.ts';
 
 /** A schedule, and the ids of the cases that it breaks. */
 export type Caught = Pick<SavedFailure, 'breaks' | 'steps'>;

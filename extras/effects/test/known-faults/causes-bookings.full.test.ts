@@ -19,10 +19,6 @@ test('without a key, a refusal after a kill may mean "done already", so the mone
     depth: 1,
     yesSandbox: true,
   });
-  /** The wallet runs out after a few orders, and a used process must not hide the warning of either schedule. */
-  const warnings = [
-    expect.stringContaining('sqlite(unlock of app.db)#1'),
-    expect.stringContaining('while transfer stands at api'),
-  ];
-  expect([exitCode, result.oddities]).toEqual([2, warnings]);
+  /** The wallet runs out after a few orders, and a used process must not hide the warning. After a kill before the transfer, the refusal is true. */
+  expect([exitCode, result.oddities]).toEqual([2, [expect.stringContaining('while transfer stands at api')]]);
 });

@@ -13,7 +13,6 @@ import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts'
 import { check } from '../../../../extras/effects/check/check.ts';
 import type { RunHistory } from '../../../../extras/effects/history/history.ts';
 import type { EffectsTested } from '../../../../extras/effects/library/test-effects.ts';
-import { EFFECTS, type EffectsPlan } from '../../../../extras/effects/role.ts';
 import {
   JUDGED_HISTORIES,
   type JudgedHistory,
@@ -25,6 +24,8 @@ import { distinctRemarks, remarkKey, type WarningRules } from '../../../../prope
 import type { ConformanceResult } from '../../../../properties/results/result.ts';
 import { ROOT } from '../../../../scripts/checks/lanes.ts';
 import { inCorpus } from '../../../../test/corpus.ts';
+import type { EffectsPlan } from '../../search/plan.ts';
+import * as search from '../../search/search.ts';
 
 /** What the checker and the advice have read of one run. */
 interface Evidence {
@@ -95,8 +96,10 @@ export async function record(
     keep: (key: string, run: unknown) => void runs.set(key, run as RunSummary),
     recalled: () => undefined,
   };
-  const { search } = EFFECTS;
-  using spy = vi.spyOn(EFFECTS, 'search').mockImplementation((plan, options) => search(plan, { ...options, journal }));
+  const { searchEffects } = search;
+  using spy = vi
+    .spyOn(search, 'searchEffects')
+    .mockImplementation((plan, options) => searchEffects(plan, { ...options, journal }));
   JUDGED_HISTORIES.subscribe(keepHistory);
   const tested = await replay().finally(() => JUDGED_HISTORIES.unsubscribe(keepHistory));
 
@@ -131,7 +134,7 @@ export async function judge({ file, plan, warningRules, runs }: Recording): Prom
   const spec = readSpec(file);
   if (!spec.ok) throw new Error(JSON.stringify(spec.problems));
   const judged = new Map(Object.entries(runs).map(([key, recorded]) => [key, judgedRun(spec.value, recorded)]));
-  const { result } = await EFFECTS.merged(plan, { recalled: (key) => judged.get(key), keep: () => {} }, []);
+  const { result } = await search.mergedEffects(plan, { recalled: (key) => judged.get(key), keep: () => {} }, []);
   const [root = expect.fail('the recording has no run')] = judged.values();
   return { result: { ...result, ...(warningRules && { warningRules }) }, root };
 }

@@ -1,8 +1,8 @@
 /** Drafts from a Compose file in a project that exists only in memory, at `/shop`, on a machine without Compose. */
 import { parse } from 'yaml';
+import { EFFECTS_FILE } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import { draftFromCompose } from '../../../../extras/effects/learn/compose/draft.ts';
 import type { DraftedService, Files } from '../../../../extras/effects/learn/compose/project.ts';
-import { EFFECTS } from '../../../../extras/effects/role.ts';
 import { readDocument } from '../../../../model/files/document.ts';
 import type { Parsed } from '../../../../model/input.ts';
 import { problemsText } from '../../../../runs/input-error.ts';
@@ -53,6 +53,6 @@ export const draftOf = (services: object, surroundings?: Surroundings): Draft =>
 
 /** What `test effects` objects to, once the draft has an action. */
 export function objectionsTo(draft: string): string {
-  const read = readDocument(Buffer.from(`${draft}actions: { buy: { call: POST /orders } }\n`), EFFECTS.file);
+  const read = readDocument(Buffer.from(`${draft}actions: { buy: { call: POST /orders } }\n`), EFFECTS_FILE);
   return read.ok ? '' : problemsText('', read.problems);
 }

@@ -2,20 +2,22 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
+import type { EffectsFile } from '../../../../conformance/harness/effects-file/system-schema.ts';
 import type { CallEvent } from '../../../../conformance/harness/events/events.ts';
 import { guessFrom } from '../../../../extras/effects/learn/guess.ts';
 import { relayedMatchers } from '../../../../extras/effects/learn/relayed.ts';
-import { EFFECTS, type EffectsFile } from '../../../../extras/effects/role.ts';
 import { runsOf } from '../../../../test/level.ts';
 import { ENCODINGS } from '../../../../test/model/saved-forms.ts';
 import { seedOr } from '../../../../test/search.ts';
+import { learnServer } from '../../learn/server.ts';
+import { recordingIn } from '../../learn/source.ts';
 
 const NOTHING = { command: [], here: '.', isContained: false, variables: [], upstreams: {}, serve: undefined };
 
 async function learnt(file: object | string | Uint8Array): Promise<EffectsFile | string> {
   const bytes = file instanceof Uint8Array ? file : Buffer.from(typeof file === 'string' ? file : JSON.stringify(file));
-  const recording = EFFECTS.recordingIn(bytes, undefined);
-  const draft = recording.ok ? await EFFECTS.learnServer({ ...NOTHING, recording: recording.value }) : recording;
+  const recording = recordingIn(bytes, undefined);
+  const draft = recording.ok ? await learnServer({ ...NOTHING, recording: recording.value }) : recording;
   if (!draft.ok) return draft.problems.map(({ reason, remedy }) => `${reason} ${remedy}`).join('\n');
   const printed = JSON.parse(JSON.stringify(draft.value));
   expect(readSpec(printed)).toMatchObject({ ok: true });

@@ -2,14 +2,16 @@
 import { Ajv } from 'ajv';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { EffectsFile } from '../../../../conformance/harness/effects-file/system-schema.ts';
 import { withoutSecretValues } from '../../../../extras/effects/learn/client.ts';
 import { numberFor, textFor } from '../../../../extras/effects/learn/leaves.ts';
-import { EFFECTS, type EffectsFile } from '../../../../extras/effects/role.ts';
+import { learnServer } from '../../learn/server.ts';
+import { recordingIn } from '../../learn/source.ts';
 
 async function learnt(file: object): Promise<EffectsFile> {
-  const recording = EFFECTS.recordingIn(Buffer.from(JSON.stringify(file)), undefined);
+  const recording = recordingIn(Buffer.from(JSON.stringify(file)), undefined);
   const nothing = { command: [], here: '.', isContained: false, variables: [], upstreams: {}, serve: undefined };
-  const draft = recording.ok ? await EFFECTS.learnServer({ ...nothing, recording: recording.value }) : recording;
+  const draft = recording.ok ? await learnServer({ ...nothing, recording: recording.value }) : recording;
   if (!draft.ok) throw new Error(JSON.stringify(draft.problems));
   return draft.value;
 }

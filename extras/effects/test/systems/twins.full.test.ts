@@ -65,15 +65,9 @@ test.each(SYSTEMS)('%s fails', async (_, file, fault, code, edge) => {
   expect(reason, text).toMatchObject({ code, facts: { edge } });
 });
 
-/** While its wallet is down, this shop cannot cancel, and responds with 503. Without a key, the 402 of a later try does not settle that. */
-const WARNINGS: Readonly<Record<string, readonly string[]>> = { 'a cancel that leaves no mark': ['no-outcome:pay'] };
-
 /** The three programs that lose a message have one twin. */
-test.each(inTodaysThird(SYSTEMS.slice(0, -2)))('the twin of %s passes every single fault', async (name, file) => {
+test.each(inTodaysThird(SYSTEMS.slice(0, -2)))('the twin of %s passes every single fault', async (_, file) => {
   const { result } = await tested(repaired(file));
   expect(result.cases.filter(({ verdict }) => verdict.verdict !== 'passed')).toEqual([]);
-  expect(result.oddities).toHaveLength(WARNINGS[name]?.length ?? 0);
-  expect(result.remarks?.filter(({ kind }) => kind === 'warning').map(({ id }) => id) ?? []).toEqual(
-    WARNINGS[name] ?? [],
-  );
+  expect(result.oddities).toEqual([]);
 });

@@ -8,7 +8,7 @@ import type { AdviceTable } from '../definition.ts';
 export const EFFECTS_ADVICE = {
   'no-outcome': {
     tried:
-      'The test client sent a request under faults, and retried it if the file allows retries. No response said clearly that the request had succeeded or failed.',
+      'The test client sent a request under faults, and retried it after the last fault had ended. No response said clearly that the request had succeeded or failed.',
     why: 'The client cannot learn the outcome, so a customer may be charged for an order that looks failed, or may order again.',
     repair:
       'Let a retry finish the interrupted work or return its stored result, and let a lock on an idempotency key expire. If the response is clear, add a `done` or `failed` matcher for it; accept the warning only if clients learn the outcome in another way.',
@@ -200,6 +200,13 @@ export const EFFECTS_ADVICE = {
     why: 'A check that depends on that name has seen nothing, so a misspelt name can hide a bug.',
     repair:
       'Compare the name with what the program really sends, and correct it. If the program needs another request to get there, add that request to `actions`; otherwise delete the field.',
+  },
+  'refused-after-other-action': {
+    tried:
+      'A customer took several actions in turn, without faults. The program refused the last one, which succeeds if only the actions under its `after` come before it.',
+    why: 'The refusal may be meant, as when a shipped order cannot be cancelled. If it is not, the order is stuck, and no retry helps.',
+    repair:
+      'If the refusal is not meant, look at what the further action has left behind, such as a second row of the order. Otherwise nothing needs to change.',
   },
   'effects-file': {
     tried:
