@@ -19,7 +19,7 @@ const HEADS = {
   omissions: ['Left out', 'Why'],
   methods: ['Method', 'Required params', 'Meaning'],
   functions: ['Function', 'What it does'],
-  claims: ['Claim', 'What it says'],
+  claims: ['Group', 'What it says'],
   bugs: ['Bug', 'What is wrong', ...Object.values(ROUTE_NAMES)],
 } as const;
 type Kind = keyof typeof HEADS;
