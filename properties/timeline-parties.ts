@@ -27,7 +27,10 @@ const LEFT_TO_RIGHT: readonly Role[] = [
 ];
 
 export function partiesOf(trace: readonly Observation[]): Parties {
-  const firstOfInitiator = trace.find(({ role }) => role === 'coordinator' || role === 'delegator' || role === 'party');
+  // A composite may have further parties, which can act before its coordinator does.
+  const isComposite = trace.some(({ type }) => type === 'composite.issued');
+  const initiators: readonly Role[] = isComposite ? ['coordinator'] : ['coordinator', 'delegator', 'party'];
+  const firstOfInitiator = trace.find(({ role }) => initiators.includes(role));
   const { party: initiator, role } = firstOfInitiator ?? { party: 'coordinator', role: 'coordinator' };
   const log = trace.find((each) => each.role === 'log')?.party ?? 'log';
   /** The engine that runs the parties has no column. Its lines go to the child that they name, or to the initiator. */

@@ -71,11 +71,6 @@ export interface Simulation {
    */
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   run(choices: Choices): RunOutcome;
-  /**
-   * Makes a run that ends at the first violation of the property with this index, or after so many events. Shrinking uses this method if a run can go
-   * on for long after its violation.
-   */
-  runUntilViolated?(choices: Choices, property: number, mostEvents: number): RunOutcome;
   /** The current state of each party. A scenario may run several copies of the act, and `act` is the index of one. */
   partyStates(act: number): readonly PartyState[];
 }
@@ -123,8 +118,6 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   simulation(act: Act, scenario: Scenario): Simulation;
   /** The recorded observations before the index `end`. */
   trace(recorder: Recorder, act: Act, end?: number): readonly Observation[];
-  /** The most replays that shrinking one run may make, if a replay is slow. */
-  readonly shrinkBudget?: number;
   /** Simpler acts and scenarios, on which shrinking tries the choices of a failing run. */
   simpler(act: Act, scenario: Scenario): readonly (readonly [Act, Scenario])[];
   /** How large a run is, most important first; the first number is that of the children. Smaller is better. */

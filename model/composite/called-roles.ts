@@ -7,8 +7,7 @@
  * returns every result that the step can have.
  */
 import { MachineRefused } from '../machine/machine-refused.ts';
-import type { LogValue } from '../names.ts';
-import type { CompositeMessage, LogAccess } from '../outputs.ts';
+import type { CompositeMessage, LogAccess, LogReply } from '../outputs.ts';
 
 /** The draft does something that a proof cannot follow. */
 export class ProofRefused extends MachineRefused {
@@ -31,7 +30,25 @@ export interface RoleStep {
 export interface ClientStep extends RoleStep {
   readonly client: number;
   /** The value that the client reports to its caller. It is undefined while the access goes on. */
-  readonly answer: LogValue | 'unknown' | undefined;
+  readonly answer: ClientAnswer | undefined;
+}
+
+export const CLIENT_ANSWERS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'] as const;
+export type ClientAnswer = (typeof CLIENT_ANSWERS)[number];
+
+/** Whether the log has refused a writer or its handle. The built-in log makes these checks before a log client gets the access. */
+export const refusesWriter = (reply: string | undefined): boolean =>
+  reply === 'CAS.refused_handle' || reply === 'CAS.refused_no_value';
+
+/**
+ * Returns the reply that a client's answer stands for, or undefined if the answer says nothing about the access. `written` is undefined for a read. A
+ * write has won if its client is the first to report its value (`isNew`).
+ */
+export function replyOfClient(written: string | undefined, answer: ClientAnswer, isNew: boolean): LogReply | undefined {
+  if (answer === 'unknown') return undefined;
+  if (written === undefined) return `READ.${answer}`;
+  if (answer === 'EMPTY') return undefined;
+  return isNew && written === answer ? 'CAS.won' : `CAS.refused.${answer}`;
 }
 
 /** Something that may happen to a role without a message, such as a crash with its restart. */

@@ -65,9 +65,7 @@ const cachedResults = new WeakMap<RoleMachine, boolean>();
  * data reaches is missed here, and therefore the generic engine checks each state that it meets again.
  */
 export function chartTellsRetriesApart(role: RoleMachine): boolean {
-  const result = cachedResults.get(role) ?? findsDifference(role);
-  cachedResults.set(role, result);
-  return result;
+  return cachedResults.getOrInsertComputed(role, () => findsDifference(role));
 }
 
 function findsDifference(role: RoleMachine): boolean {

@@ -142,9 +142,7 @@ export function tablesFileOf(draft: Draft, composite: TabledComposite): TablesFi
 const tablesByMachine = new WeakMap<RoleMachine, Table>();
 
 function tableOfBuiltInMachine(role: RoleMachine): Table {
-  const table = tablesByMachine.get(role) ?? tableByXState(role);
-  tablesByMachine.set(role, table);
-  return table;
+  return tablesByMachine.getOrInsertComputed(role, () => tableByXState(role));
 }
 
 /** An output of a machine is an XState action with the output's type and fields. */

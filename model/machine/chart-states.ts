@@ -41,9 +41,7 @@ type Action = Parameters<AnyActorScope['actionExecutor']>[0];
 const statesByRole = new WeakMap<RoleMachine, ChartStates>();
 
 export function chartStatesOf(role: RoleMachine): ChartStates {
-  const states = statesByRole.get(role) ?? new ChartStates(role);
-  statesByRole.set(role, states);
-  return states;
+  return statesByRole.getOrInsertComputed(role, () => new ChartStates(role));
 }
 
 /**
@@ -227,8 +225,12 @@ export class ChartStates {
     /** This is checked before the look-up, because a NaN or a Set would have the key of another state. */
     const bad = snapshotViolations(snapshot as never);
     if (bad.length > 0) throw new MachineRefused(`${this.source.role}: ${key}: ${bad.join('; ')}`);
-    const state = this.byKey.get(key) ?? { key, tags: new Set<string>(snapshot.tags), snapshot, reactions: [] };
-    this.byKey.set(key, state);
+    const state = this.byKey.getOrInsertComputed(key, () => ({
+      key,
+      tags: new Set<string>(snapshot.tags),
+      snapshot,
+      reactions: [],
+    }));
     const shape = shapeOf(snapshot.context);
     if (shape !== undefined && this.sameKeySnapshots.get(key)?.has(shape) !== true) {
       const sameKeySnapshots = this.sameKeySnapshots.get(key) ?? new Map<string, SameKeySnapshot>();

@@ -75,9 +75,13 @@ export class MachineTable {
     return index;
   }
 
+  rowNumber(state: number, event: number): number {
+    return state * this.events.length + event;
+  }
+
   /** Returns the row of a state and an event, and computes it if necessary. */
   row(state: number, event: number): number {
-    const row = state * this.events.length + event;
+    const row = this.rowNumber(state, event);
     if (this.next[row] === -1) this.fill(state, event, row);
     return row;
   }
@@ -156,9 +160,7 @@ export class MachineTable {
   subTableOfStates(states: readonly number[]): CompleteTable {
     const newNumbers = new Map(states.map((state, newNumber) => [state, newNumber]));
     const newNumberOf = (state: number): number => {
-      const newNumber = newNumbers.get(state) ?? newNumbers.size;
-      newNumbers.set(state, newNumber);
-      return newNumber;
+      return newNumbers.getOrInsertComputed(state, () => newNumbers.size);
     };
     const rows = [...newNumbers].flatMap(([state, newNumber]) =>
       this.events.flatMap((_, event): CompleteTable['rows'] => {
@@ -225,15 +227,17 @@ export class MachineTable {
     this.states.push(state);
     this.keys.push(state.key);
     this.tags.push(state.tags);
-    const needed = (index + 1) * this.events.length;
-    if (needed > this.next.length) {
-      const grown = new Int32Array(needed * 2).fill(-1);
-      grown.set(this.next);
-      this.next = grown;
-      const ignored = new Uint8Array(needed * 2);
-      ignored.set(this.ignored);
-      this.ignored = ignored;
-    }
+    this.makeRoomForRows((index + 1) * this.events.length);
     return index;
+  }
+
+  protected makeRoomForRows(rows: number): void {
+    if (rows <= this.next.length) return;
+    const grown = new Int32Array(rows * 2).fill(-1);
+    grown.set(this.next);
+    this.next = grown;
+    const ignored = new Uint8Array(rows * 2);
+    ignored.set(this.ignored);
+    this.ignored = ignored;
   }
 }

@@ -19,7 +19,6 @@ import { recommendedComparison } from '../authors/comparison/better-comparison.t
 import type { ComparisonPlan, DraftChange } from '../authors/comparison/comparison.ts';
 import { compositePlan, ownPropertiesOf } from '../authors/comparison/composite-plan.ts';
 import { familyPlan } from '../authors/comparison/family-plan.ts';
-import { writtenHandlersOf } from '../authors/comparison/generic/written-handlers.ts';
 import type { ComparisonOptions, Pair } from '../authors/comparison/options.ts';
 import { propertiesCheckedIn } from '../authors/search/setting.ts';
 import { normalFormOf } from '../fingerprints/test-form.ts';
@@ -73,8 +72,7 @@ function allowedFor(drafts: readonly [Draft, Draft], allow: string): CompositeBo
  */
 const rereadingOf = (name: string, draft: Draft): DraftReloader => ({
   namedSwitches: [...switchesNamedIn(name), ...(FILE_DETAILS_BY_DRAFT.get(draft)?.namedSwitches ?? [])],
-  writtenIn: (reading) =>
-    reading.written?.isOpen === true ? writtenHandlersOf(reading) : trackEditedTransitionsOf(reading),
+  writtenIn: trackEditedTransitionsOf,
   withSuffix: (suffix) =>
     draft.written === undefined
       ? parseDraft(`${draft.name}${suffix}`)

@@ -11,6 +11,7 @@ import { isJsonObject } from '../../model/json/canonical-json.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import { type Recording, recordingOf } from '../../sims/run/run.ts';
+import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import {
   type FinishedRun,
   type PlanLanguage,
@@ -40,11 +41,12 @@ export interface FaultPlanModel<Entry> {
 }
 
 export function faultPlanModelOf({ kind, system, act }: SimulationInput): FaultPlanModel<object> {
-  if (system instanceof CompositeSystem)
+  const hasFunctions = system instanceof CompositeSystem && systemInThread(system.sent) !== undefined;
+  if (system instanceof CompositeSystem && !hasFunctions)
     return { system, language: compositePlanLanguage(system.compiled, act as Act) };
   if (system instanceof DelegationSystem)
     return { system, language: taskPlanLanguage(system.compiled(act as Delegation)) };
-  const what = kind === 'open composite' ? 'draft that adds roles or properties' : kind;
+  const what = hasFunctions ? 'draft that adds roles or properties' : kind;
   throw usageError(
     `there are no fault plans for a ${what}`,
     'Give a composite or a delegated task, or use seeded runs.',

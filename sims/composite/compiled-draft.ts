@@ -37,6 +37,12 @@ export const PREPARE_MESSAGE = -1;
 /** This stands for a prepare that is sent again. */
 export const PREPARE_RETRY = -2;
 
+/** The machines that exchange messages also make observations of those that a draft file adds. */
+const fixedTableOf = (draft: Draft, kind: MachineKind): MachineTable =>
+  new MachineTable(
+    kind === 'head' || kind === 'log' ? machineOf(draft, kind) : machineWithMessageObservations(draft, kind),
+  );
+
 export class CompiledDraft {
   readonly draft: Draft;
   readonly timers: readonly CompositeTimerName[];
@@ -62,15 +68,17 @@ export class CompiledDraft {
 
   readonly programs: Readonly<Record<MachineKind, MachineProgram>>;
 
-  constructor(draft: Draft, properties: readonly Property[]) {
+  /** These are the messages that name their receivers (`sendTo` and `reply`). */
+  readonly addressed: (Output & { readonly type: 'send' })[] = [];
+
+  constructor(draft: Draft, properties: readonly Property[], tableOf = fixedTableOf) {
     this.draft = draft;
     this.timers = timersOf(draft);
-    this.head = new MachineTable(machineOf(draft, 'head'));
-    // These machines also make observations of the messages that a draft file adds.
-    this.leg = new MachineTable(machineWithMessageObservations(draft, 'leg'));
-    this.child = new MachineTable(machineWithMessageObservations(draft, 'child'));
-    this.log = new MachineTable(machineOf(draft, 'log'));
-    this.operator = new MachineTable(machineWithMessageObservations(draft, 'operator'));
+    this.head = tableOf(draft, 'head');
+    this.leg = tableOf(draft, 'leg');
+    this.child = tableOf(draft, 'child');
+    this.log = tableOf(draft, 'log');
+    this.operator = tableOf(draft, 'operator');
     const program = (kind: MachineKind) => new MachineProgram(this[kind], (row) => this.operationsOf(kind, row));
     this.programs = {
       head: program('head'),
@@ -124,7 +132,7 @@ export class CompiledDraft {
     return made;
   }
 
-  private intern(abstractObservation: AbstractObservation): number {
+  intern(abstractObservation: AbstractObservation): number {
     return this.observationIds.number(abstractObservation);
   }
 
@@ -142,6 +150,7 @@ export class CompiledDraft {
   private operation(kind: MachineKind, output: Output): MachineOperation {
     switch (output.type) {
       case 'send':
+        if (output.to !== undefined) return { type: 'send to', argument: this.addressed.push(output) - 1 };
         return { type: 'send', argument: this.eventAtReceiver(kind, output.message) };
       case 'call':
         return { type: 'call', argument: accessIndex(output.access) };

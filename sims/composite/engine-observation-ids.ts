@@ -27,9 +27,7 @@ const known = new WeakMap<CompiledDraft, EngineObservationIds>();
 
 /** All simulations of a draft share one instance. */
 export function engineObservationIdsOf(compiled: CompiledDraft): EngineObservationIds {
-  const ids = known.get(compiled) ?? new EngineObservationIds(compiled);
-  known.set(compiled, ids);
-  return ids;
+  return known.getOrInsertComputed(compiled, () => new EngineObservationIds(compiled));
 }
 
 export class EngineObservationIds {
@@ -55,8 +53,8 @@ export class EngineObservationIds {
   private readonly fired: Int32Array;
   private readonly invoked: Int32Array;
   private readonly answered: Int32Array;
-  private readonly received: Int32Array;
-  private readonly presented: Int32Array;
+  private readonly decisions: (number | undefined)[] = [];
+  private readonly prepares: (number | undefined)[] = [];
   private readonly ended = new Map<number, number>();
 
   constructor(compiled: CompiledDraft) {
@@ -97,12 +95,6 @@ export class EngineObservationIds {
         ),
       ),
     );
-    const arrivals = (type: string) =>
-      Int32Array.from(compiled.child.events.map(observationOfReceivedEvent), (body) =>
-        body?.type === type ? compiled.observationId('child', body, ABOUT_CHILD) : NO_ID,
-      );
-    this.received = arrivals('decision.received');
-    this.presented = arrivals('prepare.received');
   }
 
   /** Returns the id of a composite's first observation. */
@@ -125,12 +117,20 @@ export class EngineObservationIds {
 
   /** Returns the id of the observation that a decision reaches a child as this event, or -1 for any other event. */
   decisionReceived(childEvent: number): number {
-    return this.received[childEvent] as number;
+    this.decisions[childEvent] ??= this.idOfArrival(childEvent, 'decision.received');
+    return this.decisions[childEvent];
   }
 
   /** Returns the id of the observation that a prepare reaches a child as this event, or -1 for any other event. */
   prepareReceived(childEvent: number): number {
-    return this.presented[childEvent] as number;
+    this.prepares[childEvent] ??= this.idOfArrival(childEvent, 'prepare.received');
+    return this.prepares[childEvent];
+  }
+
+  private idOfArrival(childEvent: number, type: ObservationBody['type']): number {
+    const event = this.compiled.child.events[childEvent];
+    const body = event && observationOfReceivedEvent(event);
+    return body?.type === type ? this.compiled.observationId('child', body, ABOUT_CHILD) : NO_ID;
   }
 
   /**

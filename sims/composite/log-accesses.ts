@@ -19,11 +19,18 @@ export function accessIndex(access: LogAccess): number {
   return access.guarded === true ? CAS_COMMIT_GUARDED : CAS_COMMIT;
 }
 
+/** Returns the value that an access writes, or undefined for a read. */
+export function valueWrittenBy(access: number): 'COMMIT' | 'ABORT' | undefined {
+  if (access === READ) return undefined;
+  return access === CAS_ABORT ? 'ABORT' : 'COMMIT';
+}
+
 /** Returns the observation of a party that begins an access. */
 export function observationOfLogRequest(access: number): ObservationBody {
-  return access === READ
+  const value = valueWrittenBy(access);
+  return value === undefined
     ? { type: 'log.invoked', operation: 'read' }
-    : { type: 'log.invoked', operation: 'cas', value: access === CAS_ABORT ? 'ABORT' : 'COMMIT' };
+    : { type: 'log.invoked', operation: 'cas', value };
 }
 
 /** Returns the observation of a party that gets this reply to its access. */

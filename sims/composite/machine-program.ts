@@ -6,11 +6,12 @@ import type { MachineTable } from '../../model/machine/table.ts';
 
 /**
  * An operation is an output of a machine, whose argument is a number. That is the receiver's event for `send` and `tell`, the access to the
- * log for `call` and `later`, the log's reply for `answer`, the observation's id for `observe`, and otherwise the timer. With `tell`, a head
- * gives an order to its legs. With `later`, a faulty log postpones a write. A timer that is started by `resume` keeps its earlier deadline.
+ * log for `call` and `later`, the log's reply for `answer`, the observation's id for `observe`, an index into `CompiledDraft.addressed` for
+ * `send to`, and otherwise the timer. With `tell`, a head gives an order to its legs. With `later`, a faulty log postpones a write. A timer
+ * that is started by `resume` keeps its earlier deadline.
  */
 export interface MachineOperation {
-  readonly type: 'send' | 'tell' | 'call' | 'later' | 'answer' | 'observe' | 'start' | 'resume' | 'disarm';
+  readonly type: 'send' | 'send to' | 'tell' | 'call' | 'later' | 'answer' | 'observe' | 'start' | 'resume' | 'disarm';
   readonly argument: number;
 }
 
@@ -25,18 +26,16 @@ export class MachineProgram {
   onStep: ((row: number) => void) | undefined;
   /** The index of a reaction is its row. Only the rows that runs have reached are filled. */
   private readonly reactions: (CompiledReaction | undefined)[] = [];
-  private readonly events: number;
   private readonly table: MachineTable;
   private readonly operationsOf: (row: number) => readonly MachineOperation[];
 
   constructor(table: MachineTable, operationsOf: (row: number) => readonly MachineOperation[]) {
     this.table = table;
     this.operationsOf = operationsOf;
-    this.events = table.events.length;
   }
 
   step(state: number, event: number): CompiledReaction {
-    const row = state * this.events + event;
+    const row = this.table.rowNumber(state, event);
     this.onStep?.(row);
     return this.reactions[row] ?? this.compile(state, event);
   }

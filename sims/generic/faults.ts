@@ -11,8 +11,6 @@ import type { GenericFaults, GenericScenario } from './scenario.ts';
 /** A run's counters have these faults first, then the model's faults, then its counted timers, and last partitions. `campaignFaults` has the same order. */
 export const NETWORK_FAULTS = ['delay', 'loss', 'duplication'] as const;
 
-const weightOfFault = ({ weights, faults }: GenericScenario, name: string): number => weights?.[name] ?? faults.mishap;
-
 /** Lists the faults that a campaign counts. A fault that the model declares is `required` to occur if some scenario switches it on. */
 export function campaignFaults(model: Model, scenarios: readonly GenericScenario[]): readonly CampaignFault[] {
   const { network, faults, countedTimers = [] } = model;
@@ -22,12 +20,7 @@ export function campaignFaults(model: Model, scenarios: readonly GenericScenario
     { name: 'delay', use: isOn('delay') ? 'optional' : 'off' },
     declared('loss', network.loses && isOn('loss')),
     { name: 'duplication', use: network.repeats && isOn('duplication') ? 'optional' : 'off' },
-    ...faults.map(({ name }) =>
-      declared(
-        name,
-        scenarios.some((each) => weightOfFault(each, name) > 0),
-      ),
-    ),
+    ...faults.map(({ name }) => declared(name, isOn('mishap'))),
     ...countedTimers.map((name) => declared(`timer ${name} fires`, isOn('delay'))),
     ...(network.partitions > 0 ? [declared('partition', isOn('mishap'))] : []),
   ];
@@ -74,55 +67,10 @@ export class FaultCountdowns {
     return left === 0;
   }
 
-  protected weightOf(_slot: number): number {
-    return this.weightInRun;
-  }
-
   private draw(slot: number): void {
-    const { choices } = this;
-    const weightInRun = this.weightOf(slot);
+    const { choices, weightInRun } = this;
     const choicePoint = this.choicePoints[slot] as number;
     const isPlanned = weightInRun > 0 && choices.pick(choicePoint, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weightInRun;
     this.left[slot] = isPlanned ? choices.pick(choicePoint, 1 << choices.pick(choicePoint, SCALES)) : -1;
-  }
-}
-
-/** A run plans about so many of the slots of a fault that has a budget. With more, the budget would be spent in the first moments of every run. */
-const PLANNED_SLOTS = 1.5;
-
-/** The countdowns of a scenario with `weights`. A fault's chance does not depend on how many other faults the model has. */
-export class WeightedCountdowns extends FaultCountdowns {
-  private readonly faultOfSlot: readonly number[];
-  private readonly weightOfSlot: readonly number[];
-  private readonly isSwarm: boolean;
-  private readonly isOn: boolean[];
-
-  /** `faultOfSlot` has the index of each slot's fault among the model's. */
-  constructor(
-    choicePoints: readonly number[],
-    faultOfSlot: readonly number[],
-    { faults }: Model,
-    scenario: GenericScenario,
-  ) {
-    super(choicePoints, 0);
-    this.faultOfSlot = faultOfSlot;
-    this.isSwarm = scenario.swarm === true;
-    this.isOn = faults.map(() => true);
-    const weights = faults.map(({ name, times }, fault) => {
-      const weight = weightOfFault(scenario, name);
-      const slots = faultOfSlot.filter((each) => each === fault).length;
-      if (weight === 0 || times === undefined) return Math.min(2 * weight, TOTAL_WEIGHT / 2);
-      return Math.min(Math.ceil((PLANNED_SLOTS * TOTAL_WEIGHT) / slots), TOTAL_WEIGHT / 2);
-    });
-    this.weightOfSlot = faultOfSlot.map((fault) => weights[fault] as number);
-  }
-
-  override reset(choices: Choices): void {
-    if (this.isSwarm) for (const fault of this.isOn.keys()) this.isOn[fault] = choices.pick(0, 2) === 1;
-    super.reset(choices);
-  }
-
-  protected override weightOf(slot: number): number {
-    return this.isOn[this.faultOfSlot[slot] ?? -1] ? (this.weightOfSlot[slot] as number) : 0;
   }
 }

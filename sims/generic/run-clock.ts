@@ -14,10 +14,11 @@ import { NETWORK_FAULTS } from './faults.ts';
 import type { GenericFaults, GenericScenario } from './scenario.ts';
 
 /** How long a message takes, in ms. */
-export const LATENCY = 10;
+const LATENCY = 10;
 
 export class RunClock {
   readonly queue = new EventQueue(LATENCY);
+  readonly usualLatency: number = LATENCY;
   now = 0;
   /** The number of steps that parties have taken. */
   stepsTaken = 0;
@@ -28,7 +29,7 @@ export class RunClock {
   /** How far the clock has jumped ahead of the queue's time, in ms. */
   private skipped = 0;
   /** The longest wait that `drawsClockJump` has seen in this run, in ms. */
-  private longest = 0;
+  longest = 0;
 
   constructor(scenario: GenericScenario, time: Time | undefined) {
     this.time = time;
@@ -102,7 +103,7 @@ export class RunClock {
   drawTransitTimes(choicePoint: number, { loses, repeats, order }: ModelNetwork): readonly number[] {
     if (loses && this.drawsFault(choicePoint, 'loss')) return [];
     const transitOf = (copy: number): number =>
-      this.latency(choicePoint, () => LATENCY * copy + this.drawExtraDelay(choicePoint));
+      this.latency(choicePoint, () => this.usualLatency * copy + this.drawExtraDelay(choicePoint));
     const transits = [transitOf(1)];
     const areCopiesUnbounded = this.time !== undefined && order === 'none';
     while (

@@ -107,7 +107,7 @@ export class RunJudge extends RunVerdicts {
   }
 
   /** Records a violation. Its line is put into words only for a recorder, and is no part of the hash. */
-  private recordViolation(claim: CachedClaim, partyStates: PartyStates, at: number, lead?: string): void {
+  protected recordViolation(claim: CachedClaim, partyStates: PartyStates, at: number, lead?: string): void {
     this.recorder?.add(this.compiled.narration.violation(claim, partyStates, lead), 0, -1, at, -1);
     this.violate(claim.propertyIndex);
     this.observationCount++;

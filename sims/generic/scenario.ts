@@ -22,12 +22,6 @@ export const genericScenarioSchema = z.strictObject({
    * that earlier releases stored lack the field. There a fault comes at a time that is drawn in advance, and their saved choices keep that meaning.
    */
   whereEnabled: z.literal(true).optional(),
-  /** The weights of some of the model's faults, by their names, in place of `mishap`. */
-  weights: z.record(z.string().max(64), weight).optional(),
-  /** Each run first draws which of the model's faults it has, so that rare combinations of few faults become common. */
-  swarm: z.literal(true).optional(),
-  /** For a composite: it has a second coordinator, or its last child is optional. */
-  variant: z.enum(['two coordinators', 'optional child']).optional(),
   delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),
   maximumEvents: z.int().min(10).max(1_000_000),
   /** A run ends where a search with this capacity might have made a sender wait. Without the field, the network has no bound. */

@@ -13,9 +13,9 @@ import type { Recorder } from '../run/observations/recorder.ts';
 import type { PartyState } from '../run/timeline/party-states.ts';
 import type { RunOutcome, Simulation } from '../system.ts';
 import type { CompiledModel } from './compiled.ts';
-import { FaultCountdowns, NETWORK_FAULTS, WeightedCountdowns } from './faults.ts';
+import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH, NO_TRACE_LINE } from './narration.ts';
-import { LATENCY, RunClock } from './run-clock.ts';
+import { RunClock } from './run-clock.ts';
 import { DEFAULT_EVENT_DELAY_MS, drawCrashInStep, type RunEvent, runEventsOf } from './run-events.ts';
 import { RunJudge } from './run-judge.ts';
 import { RunNetwork } from './run-network.ts';
@@ -39,11 +39,11 @@ export class GenericSimulator implements Simulation {
   /** For each party, twice its state, plus 1 if it is down. */
   readonly packedStates: Int32Array;
 
-  private readonly compiled: CompiledModel;
-  private readonly tables: ModelTables;
+  protected readonly compiled: CompiledModel;
+  protected readonly tables: ModelTables;
   private readonly scenario: GenericScenario;
-  private readonly clock: RunClock;
-  private readonly judge: RunJudge;
+  protected readonly clock: RunClock;
+  protected readonly judge: RunJudge;
   private readonly events: readonly RunEvent[];
   private readonly faults: readonly RunEvent[];
   private readonly countdowns: FaultCountdowns;
@@ -57,18 +57,23 @@ export class GenericSimulator implements Simulation {
   /** The number of messages and internal events in the queue. */
   private underway = 0;
   /** The index of the trace line that causes the next line, or -1. */
-  private cause = -1;
-  /** True once the run has left `within` or exceeded the capacity, or its caller has seen enough. That ends the run. */
-  private isOutside = false;
+  protected cause = -1;
+  /** True once the run has left `within` or exceeded the capacity, which ends it. */
+  protected isOutside = false;
 
-  constructor(compiled: CompiledModel, scenario: GenericScenario) {
+  constructor(
+    compiled: CompiledModel,
+    scenario: GenericScenario,
+    clock = new RunClock(scenario, compiled.model.time),
+    judge = new RunJudge(compiled),
+  ) {
     const { model, tables } = compiled;
     this.compiled = compiled;
     this.tables = tables;
     this.scenario = scenario;
-    this.clock = new RunClock(scenario, model.time);
+    this.clock = clock;
     this.timers = new RunTimers(tables);
-    this.judge = new RunJudge(compiled);
+    this.judge = judge;
     this.violatedAt = this.judge.violatedAt;
     this.counters = new Counters(compiled.properties.length);
     this.partitions = model.network.partitions > 0 ? compiled.partitions() : [];
@@ -77,7 +82,7 @@ export class GenericSimulator implements Simulation {
     this.packedStates = new Int32Array(model.parties.length);
     this.network = new RunNetwork(tables, this.packedStates, (entry, cause) =>
       this.push(
-        this.clock.latency(tables.messages.at(entry).to * 2 + 1, () => LATENCY),
+        this.clock.latency(tables.messages.at(entry).to * 2 + 1, () => clock.usualLatency),
         MESSAGE,
         entry,
         cause,
@@ -92,30 +97,15 @@ export class GenericSimulator implements Simulation {
       ...this.faults.map(({ party }) => party * 2),
       ...network.map(() => this.choicePoints.length - 1),
     ];
-    this.countdowns =
-      scenario.weights === undefined
-        ? new FaultCountdowns(faultChoicePoints, scenario.faults.mishap)
-        : new WeightedCountdowns(
-            faultChoicePoints,
-            this.faults.map(({ fault }) => fault),
-            model,
-            scenario,
-          );
+    this.countdowns = new FaultCountdowns(faultChoicePoints, scenario.faults.mishap);
   }
 
   run(choices: Choices): RunOutcome {
-    return this.runUntil(choices, () => false);
-  }
-
-  /** A run that `isOver` ends says nothing about liveness. */
-  protected runUntil(choices: Choices, isOver: (steps: number) => boolean): RunOutcome {
     const { clock, judge } = this;
     const { queue } = clock;
     this.begin(choices);
     let isCut = false;
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
-      this.isOutside = isOver(clock.stepsTaken);
-      if (this.isOutside) break;
       isCut = clock.stepsTaken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
       if (this.tables.model.time !== undefined)
@@ -124,7 +114,6 @@ export class GenericSimulator implements Simulation {
       this.cause = queue.cause[slot] as number;
       this.dispatch(queue.kind[slot] as number, queue.firstArgument[slot] as number);
       if (clock.stepsTaken > before) this.checkAndInjectFaults();
-      this.network.requeueDeferred();
       this.queueEnabledEvents();
     }
     this.narrator?.stimulus(clock.now, 'end of run');
@@ -144,7 +133,7 @@ export class GenericSimulator implements Simulation {
     });
   }
 
-  private begin(choices: Choices): void {
+  protected begin(choices: Choices): void {
     const { clock, tables } = this;
     clock.reset(choices, this.counters);
     this.judge.reset(this.recorder, this.counters);
@@ -173,7 +162,7 @@ export class GenericSimulator implements Simulation {
   }
 
   /** Checks the current state. Then each enabled fault may be injected, which is a step too. */
-  private checkAndInjectFaults(): void {
+  protected checkAndInjectFaults(): void {
     const { countdowns, faults, clock } = this;
     if (!this.isOutside && this.compiled.conditions.within?.holds(this.packedStates) === false) this.leaveWithin();
     if (this.isOutside) return;
@@ -192,9 +181,10 @@ export class GenericSimulator implements Simulation {
     if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.shouldInject(faults.length)) this.beginPartition();
   }
 
-  /** Queues the internal events that have become enabled. */
-  private queueEnabledEvents(): void {
+  /** Queues the waiting messages that their receivers can take by now, and the internal events that have become enabled. */
+  protected queueEnabledEvents(): void {
     const { clock, events, eventsDue } = this;
+    this.network.requeueDeferred();
     for (let index = 0; index < events.length && !this.isOutside; index++) {
       const event = events[index] as RunEvent;
       if (eventsDue[index] !== -1 || !this.canHappen(event)) continue;
@@ -224,7 +214,7 @@ export class GenericSimulator implements Simulation {
     this.clock.push(after, kind, a, 0, cause);
   }
 
-  private dispatch(kind: number, a: number): void {
+  protected dispatch(kind: number, a: number): void {
     if (kind <= EVENT) this.underway--;
     if (kind === MESSAGE) this.arrive(a);
     else if (kind === TIMER) this.fire(a);
@@ -265,7 +255,7 @@ export class GenericSimulator implements Simulation {
   }
 
   /** Lets a party react to an event, and carries out its outputs. `by` is the cause for the trace: a timer's number, or a constant such as `BY_MESSAGE`. */
-  private step(party: number, event: number, by: number): void {
+  protected step(party: number, event: number, by: number): void {
     const { tables, packedStates: partyStates } = this;
     const fullStep = tables.row(party, (partyStates[party] as number) >> 1, event);
     const crashInStep =
@@ -332,7 +322,7 @@ export class GenericSimulator implements Simulation {
     const started = this.timers.next(start);
     if (started === undefined) return;
     const isHeld = network.timely && this.underway > 0;
-    if (isHeld || started.number !== start) this.push(isHeld ? LATENCY : 0, TIMER, start, this.cause);
+    if (isHeld || started.number !== start) this.push(isHeld ? clock.usualLatency : 0, TIMER, start, this.cause);
     if (isHeld) return;
     const { timer } = started;
     const { party, name, event } = tables.timers.at(timer);
@@ -391,7 +381,7 @@ export class GenericSimulator implements Simulation {
     this.narrator?.stimulus(this.clock.now, `${eventText(tables.events.at(event))} reaches ${tables.idOf(to)}`);
   }
 
-  private deliver(message: number): void {
+  protected deliver(message: number): void {
     const { tables, clock, cause } = this;
     const { to, event } = tables.messages.at(message);
     const choicePoint = to * 2 + 1;
@@ -435,7 +425,7 @@ export class GenericSimulator implements Simulation {
     this.writeLine(this.compiled.narration.partition(this.network.cutOffParties));
   }
 
-  private countFault(budget: number, counter: number): void {
+  protected countFault(budget: number, counter: number): void {
     (this.faultCounts[budget] as number)++;
     this.counters.countInjection(counter);
   }

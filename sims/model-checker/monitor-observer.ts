@@ -55,17 +55,16 @@ export function monitorObserver(
   /** A transition emits the same object every time, and belongs to one machine, so the object can be the key. */
   const idsOfBodies = new Map<ObservationBody, ObservationId>();
   const emitted: Observer['emitted'] = (source, _head, body, isAboutChild) => {
-    const id = idsOfBodies.get(body) ?? alphabet.observationId(roleOf(source), body, isAboutChild);
-    idsOfBodies.set(body, id);
-    return id;
+    return idsOfBodies.getOrInsertComputed(body, () => alphabet.observationId(roleOf(source), body, isAboutChild));
   };
 
   const knownCounts = new Map<string, number>();
   const countRegistrySteps = (observations: readonly RecordedObservation[]): number => {
     const key = observations.map(({ id }) => id).join();
-    const count = knownCounts.get(key) ?? registrySteps(observations.map(({ id }, seq) => observation(id, seq))).length;
-    knownCounts.set(key, count);
-    return count;
+    return knownCounts.getOrInsertComputed(
+      key,
+      () => registrySteps(observations.map(({ id }, seq) => observation(id, seq))).length,
+    );
   };
 
   return {

@@ -110,6 +110,11 @@ export class World<Machine extends Actor, OwnEvent> {
     return 'quiet';
   }
 
+  /** Ends the run before its next event, as if it had too many steps. */
+  cutShort(): void {
+    this.steps = this.rules.maximumSteps;
+  }
+
   private dispatch(due: WorldEvent<Machine, OwnEvent>): void {
     switch (due.kind) {
       case 'message':
@@ -156,8 +161,7 @@ export class World<Machine extends Actor, OwnEvent> {
 
   /** The same name always gives the same point. */
   point<Fault>(name: string): FaultPoint<Fault> {
-    const point = this.points.get(name) ?? { name, index: this.points.size };
-    this.points.set(name, point);
+    const point = this.points.getOrInsertComputed(name, () => ({ name, index: this.points.size }));
     return point as FaultPoint<Fault>;
   }
 

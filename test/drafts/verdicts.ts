@@ -10,12 +10,9 @@ import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { runToCompletion } from '../../sims/model-checker/slices.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
-import type { System } from '../../sims/system.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { canComeUp } from '../../sims/systems/composite/required.ts';
 import { systemOnTables } from '../../sims/systems/open-composite/on-tables/simulated.ts';
-import { scenariosFor } from '../../sims/systems/open-composite/scenarios.ts';
-import { GenericCompositeSystem } from '../../sims/systems/open-composite/system.ts';
 import { verifyingGenericDraft } from '../../sims/systems/open-composite/verification.ts';
 import { DRAFT_READER } from '../command.ts';
 import { UNINTERRUPTED } from '../runs/authors/control.ts';
@@ -37,10 +34,12 @@ export function draftOf(name: string, ending = 'ts'): Draft {
 /** Seeded runs of three children, as `finality sim` does them. */
 export function simulated(draft: Draft, runs = 6_000): Verdicts {
   const act = actOf(3);
-  const hasRoles = draft.written?.isOpen === true;
-  const system = (hasRoles ? new GenericCompositeSystem(draft) : systemOnTables(draft)) as System;
-  const scenarios = hasRoles ? scenariosFor(draft, act, MAIN_SCENARIOS) : MAIN_SCENARIOS;
-  const { violations, exercised } = new Campaign(system, { act, scenarios, seed: '1' }).block(0, runs, false);
+  const system = systemOnTables(draft);
+  const { violations, exercised } = new Campaign(system, { act, scenarios: MAIN_SCENARIOS, seed: '1' }).block(
+    0,
+    runs,
+    false,
+  );
   const required = system.properties
     .map((each, index) => ({ each, index }))
     .filter(({ each }) => system.isRequired(each));

@@ -34,8 +34,14 @@ import { QUEUE_SCHEMA } from './tables.ts';
 export const taskOf = (release: string, file?: string): string =>
   `block ${release}${file === undefined ? '' : ` ${actDigest(file)}`}`;
 
-/** These kinds of model contain functions, so they cannot be stored as tables. A worker runs such code only if its user names the file. */
-const needsFile = (kind: StoredPlan['kind']): boolean => kind === 'system' || kind === 'open composite';
+/** The stored form of a composite's draft has a digest of its file only if the file adds roles or properties. */
+const draftWithFunctions = z.object({ written: z.object({ digest: z.string() }) });
+
+/** These models contain functions, so they cannot be stored as tables. A worker runs such code only if its user names the file. */
+const needsFile = (kind: StoredPlan['kind'], sent: unknown): boolean =>
+  kind === 'system' ||
+  kind === 'open composite' ||
+  (kind === 'composite' && draftWithFunctions.safeParse(sent).success);
 
 export const blockJob = z.object({ campaign: z.string(), from: z.int().min(0), runs: z.int().min(1) });
 
@@ -90,7 +96,7 @@ export async function enqueueCampaign(
     const insert = 'insert into finality.campaigns (name, release, header, blocks) values ($1, $2, $3, $4)';
     await rowsOf(client, z.unknown(), `${insert} on conflict do nothing`, campaign);
     const [from, runs] = [blocks.map((each) => each.from), blocks.map((each) => each.runs)];
-    const task = taskOf(header.release, needsFile(plan.kind) ? plan.draft : undefined);
+    const task = taskOf(header.release, needsFile(plan.kind, system.sent) ? plan.draft : undefined);
     const [added] = await rowsOf(client, numberRow, ADD, [name, task, attempts, from, runs]);
     const [retried] = retry ? await rowsOf(client, numberRow, RETRY, [name, attempts]) : [];
     return { added: added?.number ?? 0, retried: retried?.number ?? 0 };
@@ -113,7 +119,7 @@ export async function plannedCampaign(database: Database, name: string, file?: s
   const run = runInText(row.header);
   const sent = run.ok ? run.value.units.find(({ key }) => key === DRAFT)?.value : undefined;
   const named = (draft: string, kind: StoredPlan['kind'], act?: unknown): Parsed<System> => {
-    if (!needsFile(kind)) return draftSent(draft, sent);
+    if (!needsFile(kind, sent)) return draftSent(draft, sent);
     if (draft === file) return parsed(systemFrom(draft, kind, undefined, [act]));
     const remedy = `name it: --draft ${draft}`;
     throw new DatabaseProblem(`${name} needs the code of ${draft}`, remedy, undefined, EXIT.badInput);

@@ -35,7 +35,6 @@ import { provableOwnProperties } from '../../../sims/systems/open-composite/on-t
 import type { SeededRunsOfBothDrafts } from '../comparison/compared-runs.ts';
 import { type CompositeOptions, proverInputUnderFaults } from '../comparison/composite-options.ts';
 import { compositeSettings, hasOneComposite, needsGenericEngine } from '../comparison/composite-settings.ts';
-import { GenericRuns } from '../comparison/generic/runs.ts';
 import { genericSearch, isLivenessProperty } from '../comparison/generic/searches.ts';
 import { genericSearchSettingsOf } from '../comparison/generic/survey.ts';
 import type { PropertyPlan } from '../comparison/judgment.ts';
@@ -212,6 +211,10 @@ function restricted(check: ComparisonCheck, isTaken: (property: string) => boole
 
 const forBuiltInClaims = (check: ComparisonCheck): ComparisonCheck => restricted(check, isPropertyId);
 
+/** An own property can see that a party waits for the log, so even an atomic access must come one step after its request. */
+const withVisibleWaits = (faults: CompositeBounds): CompositeBounds =>
+  faults.logAccess === 'atomic' ? { ...faults, logAccess: 'late' } : faults;
+
 /** An own `always` must hold under every fault. Returns its proof, and the searches that take the place of that proof. */
 function checksOfOwnInvariants(drafts: Pair<Draft>, options: CompositeOptions, checks: ClaimChecks) {
   const [, changed] = drafts;
@@ -223,13 +226,25 @@ function checksOfOwnInvariants(drafts: Pair<Draft>, options: CompositeOptions, c
       ? [everyFault, { ...faultsOf(changed, options), logAccess: 'split' } as const]
       : faultSetsToProve(changed, allowed);
   const provableOf = (side: ComparedSide) =>
-    provableOwnProperties(drafts[side], proverInputUnderFaults(drafts[side], faultSets));
-  const scope = proofScopeText(allowed === undefined ? 'all faults' : faultWords(options));
+    provableOwnProperties(drafts[side], proverInputUnderFaults(drafts[side], faultSets.map(withVisibleWaits)));
+  const scope = proofScopeText(allowed === undefined ? 'all faults, with one coordinator' : faultWords(options));
   const { settings, covers } = groupOfFaultPairs({ ...everyFault, secondCoordinator: true });
   const searches = allowed === undefined ? [checks.larger(searchesIn(drafts, settings, options), covers)] : [];
   const ids = ownIdsOfKind(changed, 'always');
   const forInvariants = (check: ComparisonCheck) => restricted(check, (id) => ids.includes(id));
   return { proof: [forInvariants(checks.proof(provableOf, scope))], searches: searches.map(forInvariants) };
+}
+
+/** The larger searches for a `sometimes`: with other children, and with many faults together. */
+function searchesToReach(drafts: Pair<Draft>, options: CompositeOptions): readonly ClaimSearch[] {
+  const bounds = options.allowed ?? { ...faultsOf(drafts[CHANGED], options), refusals: true };
+  const together = {
+    name: 'many faults together',
+    judgedBy: 'steps',
+    act: plainAct(options.children),
+    bounds,
+  } as const;
+  return [...searchesWithoutProof(drafts, options).otherChildren, ...searchesIn(drafts, [together], options)];
 }
 
 function proofOfClaims(drafts: Pair<Draft>, options: CompositeOptions, checks: ClaimChecks): ComparisonCheck {
@@ -317,11 +332,12 @@ function firstSearches(drafts: Pair<Draft>, options: CompositeOptions) {
  * shortest run, so they are asked about such a claim before a seeded run is shrunk.
  */
 function openingChecks(
-  runs: SeededRuns,
+  drafts: Pair<Draft>,
+  runs: SeededRunsOfBothDrafts,
   { searches, scope }: ReturnType<typeof firstSearches>,
   checks: ClaimChecks,
 ): readonly ComparisonCheck[] {
-  if (runs instanceof GenericRuns) return checks.first([runs.untilFirstViolation, runs], scope);
+  if (needsGenericEngine(drafts)) return checks.first([runs], scope);
   const forBrokenClaims = (search: ClaimSearch): ClaimSearch => ({
     ...search,
     async run(side, ids) {
@@ -344,8 +360,6 @@ function searchesOfLies(dishonestDrafts: Pair<Draft>, options: CompositeOptions)
   };
 }
 
-export type SeededRuns = SeededRunsOfBothDrafts | GenericRuns;
-
 /** A draft's own claims come first, since its author cares most about those. */
 export const compositeClaimsOf = (draft: Draft): readonly Theorem[] => [
   ...ownClaimsOf(draft),
@@ -353,7 +367,7 @@ export const compositeClaimsOf = (draft: Draft): readonly Theorem[] => [
 ];
 
 /** If the runs break one of the usual claims, that line comes at once, and the further claims can wait for the other rules. */
-async function furtherClaimsBrokenInRuns(changed: Draft, runs: SeededRuns): Promise<readonly Theorem[]> {
+async function furtherClaimsBrokenInRuns(changed: Draft, runs: SeededRunsOfBothDrafts): Promise<readonly Theorem[]> {
   const claimed = (claims: readonly Theorem[]): readonly PropertyId[] =>
     claims.map((each) => each.property as PropertyId).filter((id) => unclaimed(changed, id) === undefined);
   const usual = claimed(compositeClaimsOf(changed));
@@ -364,7 +378,11 @@ async function furtherClaimsBrokenInRuns(changed: Draft, runs: SeededRuns): Prom
   return CLAIMS_AS_SEVERE_AS_SPLIT.filter((each) => broken.includes(each.property));
 }
 
-export function compositeClaimPlan(drafts: Pair<Draft>, runs: SeededRuns, options: CompositeOptions): ClaimPlan {
+export function compositeClaimPlan(
+  drafts: Pair<Draft>,
+  runs: SeededRunsOfBothDrafts,
+  options: CompositeOptions,
+): ClaimPlan {
   const [, changed] = drafts;
   const dishonestDrafts = [withDishonestCoordinator(drafts[BASELINE]), withDishonestCoordinator(changed)] as const;
   const whyNoLies = options.allowed?.rogueActs === 0 ? '--allow does not name the fault "rogue"' : undefined;
@@ -378,6 +396,7 @@ export function compositeClaimPlan(drafts: Pair<Draft>, runs: SeededRuns, option
   const ofLiveness = searchesInPlaceOfProof(drafts, options, honest, 'liveness');
   const ofManyLies = searchesInPlaceOfProof(dishonestDrafts, options, dishonest, 'safety');
   const reachable = ownIdsOfKind(changed, 'sometimes');
+  const forReaching = reachable.length === 0 ? [] : searchesToReach(drafts, options);
   const forOthers = (checks: readonly ComparisonCheck[]) =>
     checks.map((check) => restricted(check, (id) => !reachable.includes(id)));
   const isAboutLies = ({ coordinator }: Question): boolean => coordinator === 'dishonest';
@@ -389,12 +408,8 @@ export function compositeClaimPlan(drafts: Pair<Draft>, runs: SeededRuns, option
   return {
     theorems: compositeClaimsOf(changed),
     checks: [
-      ...forOthers(openingChecks(runs, first, honest)),
-      reachabilityCheck(reachable, [
-        runs,
-        ...first.searches,
-        ...(reachable.length === 0 ? [] : searchesWithoutProof(drafts, options).otherChildren),
-      ]),
+      ...forOthers(openingChecks(drafts, runs, first, honest)),
+      reachabilityCheck(reachable, { quick: [runs, ...first.searches], larger: forReaching }, ofInvariants.proof[0]),
       ...forOthers(honest.first(first.searches, first.scope)),
       ...ofInvariants.proof,
       proofOfClaims(drafts, options, honest),

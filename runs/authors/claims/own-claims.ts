@@ -6,21 +6,26 @@
  * | --- | --- | --- |
  * | `always` | under all faults, unless the draft has roles | without a proof, also each pair of faults |
  * | `leadsTo` | none | those for Closure |
- * | `sometimes` | none | until one reaches it |
+ * | `sometimes` | that it never holds | until one reaches it |
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { ModelProperty } from '../../../model/system/model.ts';
-import type { PropertyId } from '../../../properties/property.ts';
-import type { ComparedSide } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import { ownPropertiesIn } from '../../../sims/systems/open-composite/on-tables/conditions.ts';
 import { searchingOwnCycles, searchingOwnStates } from '../../../sims/systems/open-composite/on-tables/searched.ts';
 import { genericSearch } from '../comparison/generic/searches.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
+import { judgeWithOneCheck } from '../judge/judge.ts';
 import { runUnlessStopped } from '../judge/plan.ts';
 import type { CompositeSetting } from '../search/setting.ts';
-import { type ClaimSearch, type ComparisonCheck, NOTHING_FOUND, TOO_MANY_STATES } from './search.ts';
+import {
+  type ClaimSearch,
+  type ComparedViolation,
+  type ComparisonCheck,
+  NOTHING_FOUND,
+  TOO_MANY_STATES,
+} from './search.ts';
 
 export const ownClaimsOf = (draft: Draft): readonly Theorem[] =>
   ownPropertiesIn(draft).map(({ id, rule }) => ({ name: id, statement: rule, property: id, isOwn: true }));
@@ -32,7 +37,7 @@ export const ownIdsOfKind = (draft: Draft, kind: ModelProperty['kind']): readonl
 export const genericSearchIn = (
   drafts: Pair<Draft>,
   { name, judgedBy, act, bounds }: CompositeSetting,
-  options: ComparisonOptions,
+  options: Parameters<typeof genericSearch>[2],
 ): ClaimSearch =>
   genericSearch(
     drafts,
@@ -79,46 +84,46 @@ export function ownSearchOnTables(
   };
 }
 
-/** A `sometimes` holds as soon as one search reaches it, and is broken if all of them end without that. */
-export function reachabilityCheck(ids: readonly string[], searches: readonly ClaimSearch[]): ComparisonCheck {
-  async function outcomeOf(
-    side: ComparedSide,
-    id: PropertyId,
-    stop: () => boolean,
-  ): Promise<'reached' | 'never' | 'cut off'> {
-    let outcome: 'never' | 'cut off' = 'never';
-    for (const search of searches.filter((each) => each.checks(id))) {
-      if (stop()) return 'cut off';
-      const { exercised, unfinished } = await search.run(side, [id]);
-      if (exercised.includes(id)) return 'reached';
-      if (unfinished !== undefined) outcome = 'cut off';
-    }
-    return outcome;
-  }
+/**
+ * A `sometimes` holds as soon as one search reaches it. Searches have few children and faults, so only a proof that it never holds can break it. That
+ * proof is tried between the `quick` searches and the `larger` ones.
+ */
+export function reachabilityCheck(
+  ids: readonly string[],
+  { quick, larger }: Record<'quick' | 'larger', readonly ClaimSearch[]>,
+  proofOfNever: ComparisonCheck | undefined,
+): ComparisonCheck {
   return {
     role: 'search',
     scope: () => 'a run reaches it',
     isWitness: true,
     takes: ({ property }) => ids.includes(property),
-    async run(side, properties, { stop }) {
-      const outcomes = new Map<string, string>();
-      for (const id of properties) outcomes.set(id, await outcomeOf(side, id, stop));
-      const withOutcome = (outcome: string) => properties.filter((id) => outcomes.get(id) === outcome);
-      return {
-        exercised: withOutcome('reached'),
-        gaps: new Map(
-          withOutcome('cut off').map((id) => [
-            id,
-            `no run has reached it, and a search did not end: ${TOO_MANY_STATES}`,
-          ]),
-        ),
-        counterexamples: withOutcome('never').map((property) => ({
-          property,
-          steps: null,
-          run: undefined,
-          why: 'it holds in no state of any schedule',
-        })),
+    async run(side, properties, control) {
+      const reachedBy = async (searches: readonly ClaimSearch[], id: string): Promise<boolean> => {
+        for (const search of searches.filter((each) => each.checks(id)))
+          if (!control.stop() && (await search.run(side, [id])).exercised.includes(id)) return true;
+        return false;
       };
+      const exercised: string[] = [];
+      const gaps = new Map<string, string>();
+      const counterexamples: ComparedViolation[] = [];
+      for (const id of properties) {
+        const isReached = await reachedBy(quick, id);
+        const never = isReached
+          ? undefined
+          : proofOfNever && (await judgeWithOneCheck(side, proofOfNever, [id], control));
+        const [answer] = never?.answers ?? [];
+        if (answer?.verdict === 'proved')
+          counterexamples.push({
+            property: id,
+            steps: null,
+            run: undefined,
+            why: `it holds in no state, ${answer.scope}`,
+          });
+        else if (isReached || (await reachedBy(larger, id))) exercised.push(id);
+        else gaps.set(id, 'no run or search has reached it, but it may need more children or faults than they have');
+      }
+      return { exercised, gaps, counterexamples };
     },
   };
 }

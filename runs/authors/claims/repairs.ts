@@ -44,12 +44,12 @@ import {
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { type CompositeOptions, proverInputUnderFaults } from '../comparison/composite-options.ts';
 import { needsGenericEngine } from '../comparison/composite-settings.ts';
-import { genericSearch } from '../comparison/generic/searches.ts';
 import type { Pair } from '../comparison/options.ts';
 import { proofScopeText, usualFaultsPlusText } from '../judge/faults-of-proofs.ts';
 import { judgeWithOneCheck } from '../judge/judge.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
 import type { EditedTransitionCoverage } from '../judge/written-transitions.ts';
+import { genericSearchIn } from './own-claims.ts';
 import { type ComparedViolation, checkOfSearches, type SearchFindings, specialisedSearch } from './search.ts';
 
 /** Reads the author's change again, on top of other values of the switches. */
@@ -180,18 +180,10 @@ class RepairCheck {
     { name, bounds }: Faults,
     claims: readonly string[],
   ): Promise<SeparatingSchedule | undefined> {
-    const act = plainAct(2);
+    const setting = { name, judgedBy: 'steps', act: plainAct(2), bounds } as const;
     const search = needsGenericEngine(drafts)
-      ? genericSearch(
-          drafts,
-          { name, search: { act, bounds, mode: 'search', onlyOwn: false, ownFaults: false } },
-          this.options,
-        )
-      : specialisedSearch(
-          [new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])],
-          { name, judgedBy: 'steps', act, bounds },
-          this.options,
-        );
+      ? genericSearchIn(drafts, setting, this.options)
+      : specialisedSearch([new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])], setting, this.options);
     const { answers } = await judgeWithOneCheck<ComparedSide, ComparedViolation>(
       CHANGED,
       checkOfSearches('search', [{ ...search, run: (...given) => search.run(...given).then(this.noteTables) }]),

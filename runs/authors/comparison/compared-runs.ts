@@ -13,7 +13,9 @@ import {
   otherSide,
   type SeparatingSchedule,
 } from '../../../properties/results/result.ts';
+import type { Act } from '../../../sims/composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
+import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import { type BlockResult, failingRunsOf } from '../../../sims/run/campaign/block-result.ts';
 import { runUntilViolated } from '../../../sims/run/campaign/run-blocks.ts';
 import {
@@ -24,7 +26,6 @@ import {
 } from '../../../sims/run/run.ts';
 import { shortestFailureOf } from '../../../sims/run/shrinking/shortest-failures.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
-import type { AnyScenario, System } from '../../../sims/system.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { countChildrenWithOwnMachine } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { scenariosWithin } from '../../../sims/systems/composite/proved/scenarios.ts';
@@ -41,7 +42,7 @@ const RUNS_PER_DRAFT = 4_000;
 const MOST_CHILDREN = 4;
 
 /** The numbers of children in the runs. The size of the searches comes first, so that a run is shown with that size if it can be. */
-export function sizesOfRuns(drafts: Pair<Draft>, { children }: Pick<ComparisonOptions, 'children'>): readonly number[] {
+function sizesOfRuns(drafts: Pair<Draft>, { children }: Pick<ComparisonOptions, 'children'>): readonly number[] {
   // A first and a last child with machines of their own cannot be the same child.
   const fewest = Math.max(1, ...drafts.map(countChildrenWithOwnMachine));
   const all = Array.from({ length: MOST_CHILDREN }, (_, index) => index + 1).filter((size) => size >= fewest);
@@ -128,9 +129,9 @@ export class SeededRunsOfBothDrafts implements ClaimSearch {
 }
 
 /** Puts a failing run beside what the other draft does. */
-export function shownRunOf<Act, Scenario extends AnyScenario>(
-  system: System<Act, Scenario>,
-  run: SimulatedRunRecord<Act, Scenario>,
+function shownRunOf(
+  system: CompositeSystem,
+  run: SimulatedRunRecord<Act, CompositeScenario>,
   violation: RunViolation,
   side: ComparedSide,
   other: RunInOtherDraft,

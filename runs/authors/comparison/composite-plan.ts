@@ -17,7 +17,6 @@ import {
   compositeClaimPlan,
   preventsEveryCommit,
   proverInputOf,
-  type SeededRuns,
   searchesWithoutProof,
 } from '../claims/composite-claims.ts';
 import { type DraftReloader, repairsAnswer } from '../claims/repairs.ts';
@@ -25,7 +24,6 @@ import { SeededRunsOfBothDrafts } from './compared-runs.ts';
 import type { ComparisonPlan } from './comparison.ts';
 import type { CompositeOptions } from './composite-options.ts';
 import { compositeSettings, needsGenericEngine } from './composite-settings.ts';
-import { GenericRuns } from './generic/runs.ts';
 import { genericSurvey } from './generic/survey.ts';
 import { writtenHandlersOf } from './generic/written-handlers.ts';
 import type { PropertyPlan } from './judgment.ts';
@@ -42,9 +40,7 @@ export function compositePlan(
   rereading?: DraftReloader,
 ): ComparisonPlan {
   const [baseline, changed] = drafts;
-  const seededRuns = needsGenericEngine(drafts)
-    ? new GenericRuns(drafts, options)
-    : new SeededRunsOfBothDrafts(runner, drafts, options);
+  const seededRuns = new SeededRunsOfBothDrafts(runner, drafts, options);
   return {
     about: { drafts: [baseline.name, changed.name], children: options.children },
     preventsEveryCommit: () => preventsEveryCommit(drafts, options),
@@ -63,7 +59,7 @@ export const ownPropertiesOf = (drafts: Pair<Draft>): readonly string[] => [
 function propertyPlan(
   runner: JobRunner,
   drafts: Pair<Draft>,
-  seededRuns: SeededRuns,
+  seededRuns: SeededRunsOfBothDrafts,
   options: CompositeOptions,
 ): PropertyPlan {
   const own = ownPropertiesOf(drafts);

@@ -44,9 +44,9 @@ export class SearchCache {
     const setting = { judgedBy, act: plainAct(children, optional), bounds: boundsOfMutant(mutant) };
     const key = JSON.stringify([draft.name, setting]);
     const mostStates = judgedBy === 'steps' ? this.mostStates : Math.min(this.mostStates, MOST_GRAPH_STATES);
-    const result = this.known.get(key) ?? this.runner.do({ kind: 'scene', draft: sent(draft), setting, mostStates });
-    this.known.set(key, result);
-    return result;
+    return this.known.getOrInsertComputed(key, () =>
+      this.runner.do({ kind: 'scene', draft: sent(draft), setting, mostStates }),
+    );
   }
 }
 

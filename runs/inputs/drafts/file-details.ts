@@ -13,6 +13,7 @@ import type { WarningFields } from '../../../model/warning-fields.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { nameInId, textsOf } from '../../../properties/results/remarks/index.ts';
 import { remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
+import { writtenHandlersOf } from '../../authors/comparison/generic/written-handlers.ts';
 import { EditedTransitionCoverage } from '../../authors/judge/written-transitions.ts';
 import { badInput } from '../../input-error.ts';
 import { notice } from '../../notices.ts';
@@ -67,6 +68,7 @@ export const FILE_DETAILS_BY_DRAFT = new WeakMap<object, FileDetails>();
 
 /** Begins to track the transitions that the file of this draft has written. A built-in draft has none. */
 export function trackEditedTransitionsOf(draft: object): EditedTransitionCoverage {
+  if ((draft as Partial<Draft>).written?.isOpen === true) return writtenHandlersOf(draft as Draft);
   const file = FILE_DETAILS_BY_DRAFT.get(draft);
   const unreachable = file?.unreachable ?? (draft as Partial<Draft>).written?.unreachable;
   return EditedTransitionCoverage.inFile(file?.outlines, unreachable);

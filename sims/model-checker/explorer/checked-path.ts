@@ -31,9 +31,10 @@ export function checkPath(
   );
   const violations: CheckedPath['violations'][number][] = [];
   for (const [traceIndex, observation] of path.trace.entries()) {
-    const monitors =
-      monitorsByComposite.get(observation.composite) ?? new CompositeJudge(system.properties, system.judgement);
-    monitorsByComposite.set(observation.composite, monitors);
+    const monitors = monitorsByComposite.getOrInsertComputed(
+      observation.composite,
+      () => new CompositeJudge(system.properties, system.judgement),
+    );
     for (const property of monitors.observe(observation))
       if (notYetViolated.delete(property)) violations.push({ property, traceIndex });
   }

@@ -3,7 +3,6 @@
  * open states. It can be fair there unless some owed action is enabled in every state of the component and always leads out of it. The
  * counterexample is a lasso: a path to the component (the *stem*), and a loop through it.
  */
-import { getOrCompute } from '../state/interner.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { isOfSecondHead } from '../successors/action.ts';
 import { includesTypes, NO_MESSAGE_TYPES } from '../successors/message-types.ts';
@@ -99,7 +98,7 @@ function nodesAfterPromiseOrDecision(graph: Graph): Uint8Array {
   const knownAnswers = new Map<number, boolean>();
   const isPromiseOrDecision = ({ id, child }: StepObservation): boolean => {
     if (child !== null && kinds?.[child]?.group === 'optional') return false;
-    return getOrCompute(knownAnswers, id, () => {
+    return knownAnswers.getOrInsertComputed(id, () => {
       const observation = observer?.observation(id, 0, undefined, 0);
       // A `readOnly` child has nothing to post, so its vote is no promise.
       if (observation?.type === 'prepared') return observation.readOnly !== true;

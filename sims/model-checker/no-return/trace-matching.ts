@@ -5,7 +5,6 @@
  * A node of this search is a state together with the number of observations that are matched so far.
  */
 import type { Observation } from '../../../model/observation.ts';
-import { getOrCompute } from '../state/interner.ts';
 import { keyOfVector, type StateVector } from '../state/state-vector.ts';
 import type { StepObservation, Successor, Successors } from '../successors/successors.ts';
 import type { ExplorationContext } from './context.ts';
@@ -91,7 +90,7 @@ function matcherOf(
   const expected = trace.map(contentOf);
   const knownContents = new Map<string, string | undefined>();
   const actualContent = ({ id, child, composite }: StepObservation) =>
-    getOrCompute(knownContents, `${id} ${child} ${composite}`, () => {
+    knownContents.getOrInsertComputed(`${id} ${child} ${composite}`, () => {
       const childName = child === null ? undefined : nameOf(child);
       const observation = space.assembly.observer?.observation(id, 0, childName, composite);
       return observation && contentOf(observation);

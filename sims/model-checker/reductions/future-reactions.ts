@@ -6,7 +6,6 @@
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
-import { getOrCompute } from '../state/interner.ts';
 
 /** Describes all future reactions to an event. Two events with the same signature are interchangeable from now on. */
 export type Signature = string;
@@ -39,7 +38,7 @@ export class FutureReactions {
   /** The signature lists the target and the outputs of the event's transition in each reachable state. */
   signatureOf(state: number, event: number): Signature {
     const { table } = this;
-    return getOrCompute(this.signatures, this.keyOf(state, event), () => {
+    return this.signatures.getOrInsertComputed(this.keyOf(state, event), () => {
       const reactions = this.reachableFrom(state).map((source) => {
         const row = table.row(source, event);
         if (table.ignored[row] === 1) return NO_REACTION;
@@ -65,7 +64,7 @@ export class FutureReactions {
 
   private reachableFrom(state: number): readonly number[] {
     const { table } = this;
-    return getOrCompute(this.reachableByState, state, () => {
+    return this.reachableByState.getOrInsertComputed(state, () => {
       const reachable = new Set([state]);
       for (const source of reachable) {
         for (const event of this.possibleEvents) reachable.add(table.next[table.row(source, event)] as number);

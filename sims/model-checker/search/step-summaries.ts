@@ -42,8 +42,6 @@ export class StepSummaries {
   /** A set of properties is a bigint, and a key can hold only 32-bit integers. */
   private idOfSet(set: PropertySet): number {
     if (set === NO_PROPERTIES) return 0;
-    const id = this.idsOfSets.get(set) ?? this.idsOfSets.size;
-    this.idsOfSets.set(set, id);
-    return id;
+    return this.idsOfSets.getOrInsertComputed(set, () => this.idsOfSets.size);
   }
 }

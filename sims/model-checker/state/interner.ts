@@ -43,12 +43,3 @@ export class Interner<Value> {
     return value;
   }
 }
-
-/** Returns the value of a key from the cache, and computes it if it is not there yet. */
-export function getOrCompute<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
-  const known = cache.get(key);
-  if (known !== undefined) return known;
-  const value = compute();
-  cache.set(key, value);
-  return value;
-}

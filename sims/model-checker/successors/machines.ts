@@ -8,7 +8,7 @@ import type { ChildGroup, CompositeMessage, Output } from '../../../model/output
 import type { Assembly, ChildKind } from '../assembly.ts';
 import { Channel } from '../state/channel.ts';
 import { Facts } from '../state/facts.ts';
-import { getOrCompute, Interner } from '../state/interner.ts';
+import { Interner } from '../state/interner.ts';
 import { type GlobalState, keyOfPendingAccess, type LocalState, type PendingAccess } from '../state/state.ts';
 import { type TimerSet, withoutTimer, withTimer } from '../state/timers.ts';
 import { FollowUps } from './follow-ups.ts';
@@ -83,7 +83,7 @@ export class Machines {
 
   /** Returns the events that a message may arrive as at a child. Equal arguments give the same objects. */
   eventsAtChild(message: CompositeMessage, kind: number, isRevoked: boolean): readonly EventObject[] {
-    const byKind = getOrCompute(isRevoked ? this.eventsIfRevoked : this.eventsIfValid, message, () => []);
+    const byKind = (isRevoked ? this.eventsIfRevoked : this.eventsIfValid).getOrInsertComputed(message, () => []);
     byKind[kind] ??= this.assembly.eventsAtChild(message, this.kinds[kind] as ChildKind, isRevoked);
     return byKind[kind];
   }

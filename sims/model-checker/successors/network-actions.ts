@@ -8,7 +8,6 @@
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { CompositeMessage } from '../../../model/outputs.ts';
 import { ABOUT_CHILD, NOT_OBSERVED } from '../observer.ts';
-import { getOrCompute } from '../state/interner.ts';
 import { type Action, deliveryName, headName, plainAction } from './action.ts';
 import type { FaultBudgets } from './faults.ts';
 import { isIgnored, type Machines } from './machines.ts';
@@ -49,7 +48,7 @@ export class NetworkActions {
       const step = consumesMessages ? this.withoutMessage(start, 'child', message) : start;
       const delivers = machines.messageTypes.setOf(message);
       for (const eventObject of machines.eventsAtChild(message, local.kind, local.revoked)) {
-        const { event, name } = getOrCompute(this.arrivalAtChild, eventObject, () =>
+        const { event, name } = this.arrivalAtChild.getOrInsertComputed(eventObject, () =>
           this.arrivalOf(eventObject, 'child'),
         );
         const isHandled = !local.down && !isIgnored(machines.child, local.child, event);
@@ -73,7 +72,7 @@ export class NetworkActions {
     const consumesMessages = this.consumesMessages && assembly.heads === 1;
     const actions: Action[] = [];
     for (const message of machines.toLeg.messagesOf(start.local.toLeg)) {
-      const arrivals = getOrCompute(this.arrivalsAtLeg, message, () =>
+      const arrivals = this.arrivalsAtLeg.getOrInsertComputed(message, () =>
         assembly.eventsAtLeg(message).map((eventObject) => this.arrivalOf(eventObject, 'leg')),
       );
       const step = consumesMessages ? this.withoutMessage(start, 'leg', message) : start;

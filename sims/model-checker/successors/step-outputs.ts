@@ -3,7 +3,6 @@
  * which messages it has sent again. This file reads both from the outputs of the transitions that the step has taken.
  */
 import type { Output } from '../../../model/outputs.ts';
-import { getOrCompute } from '../state/interner.ts';
 import { headName, timerFiresName } from './action.ts';
 import type { Machines } from './machines.ts';
 import { type MessageTypeSet, NO_MESSAGE_TYPES } from './message-types.ts';
@@ -24,7 +23,7 @@ export class StepOutputs {
   startedTimers({ transitions }: PartialStep): readonly string[] {
     let names = NO_NAMES;
     for (const transition of transitions) {
-      const more = getOrCompute(this.timersByTransition, transition, () => this.timersStartedBy(transition));
+      const more = this.timersByTransition.getOrInsertComputed(transition, () => this.timersStartedBy(transition));
       if (more.length > 0) names = names.length === 0 ? more : [...names, ...more];
     }
     return names;

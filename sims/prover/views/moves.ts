@@ -8,7 +8,7 @@ import { Memo } from '../../../properties/int-tables.ts';
 import { NO_PROPERTIES } from '../../../properties/property-set.ts';
 import { COORDINATOR_START_ACTIONS } from '../../model-checker/liveness/fairness.ts';
 import { type MessageSet, NO_MESSAGES, withoutMessages } from '../../model-checker/state/channel.ts';
-import { getOrCompute, Interner } from '../../model-checker/state/interner.ts';
+import { Interner } from '../../model-checker/state/interner.ts';
 import type { HeadState } from '../../model-checker/state/state.ts';
 import {
   type Action,
@@ -190,7 +190,7 @@ export class Moves {
     const { heads, shared, local, toChild, toLeg } = this.states.viewOf(step.global, step.local);
     const hasFaultyOutcome = !outlastsFaults(step.outcomeFaults, this.problem.goal?.owesAnswers === true);
     return {
-      name: getOrCompute(this.names, name, () => name),
+      name: this.names.getOrInsert(name, name),
       heads,
       shared,
       local,

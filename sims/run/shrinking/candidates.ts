@@ -29,8 +29,6 @@ interface KnownLengths {
   readonly lengths: CounterexampleLength[];
 }
 
-const SPARE_EVENTS = 50;
-
 export class CandidateRunner<Act, Scenario extends AnyScenario> {
   private readonly system: System<Act, Scenario>;
   private readonly propertyIndex: number;
@@ -38,8 +36,6 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
   private readonly knownLengths = new Map<Simulation, KnownLengths>();
   private latest: { readonly act: Act; readonly scenario: Scenario; readonly simulation: Simulation } | undefined;
   private remainingRuns: number;
-  /** A candidate that needs many more events than an earlier one for its violation will not be shorter. */
-  private mostEvents = Number.POSITIVE_INFINITY;
 
   constructor(system: System<Act, Scenario>, property: PropertyId, budget: number) {
     this.system = system;
@@ -65,10 +61,7 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
     const simulation = this.simulationOf(input);
     simulation.recorder = this.recorder;
     const choices = new ReplayedChoices(tape, simulation.choicePoints);
-    const { violated, events } =
-      simulation.runUntilViolated?.(choices, this.propertyIndex, this.mostEvents) ?? simulation.run(choices);
-    if (!hasProperty(violated, this.propertyIndex)) return undefined;
-    this.mostEvents = Math.min(this.mostEvents, 2 * events + SPARE_EVENTS);
+    if (!hasProperty(simulation.run(choices).violated, this.propertyIndex)) return undefined;
     const [children, ...size] = this.system.size(act, scenario);
     const length = this.lengthOfLatestRun(simulation, act, children);
     if (maxLength !== undefined && compareLengths(length, maxLength) > 0) return undefined;
@@ -107,8 +100,7 @@ function sharedSimulation<Act, Scenario extends AnyScenario>(
   act: Act,
   scenario: Scenario,
 ): Simulation {
-  const simulations = simulationsBySystem.get(system) ?? new Map<string, Simulation>();
-  simulationsBySystem.set(system, simulations);
+  const simulations = simulationsBySystem.getOrInsertComputed(system, () => new Map<string, Simulation>());
   const key = JSON.stringify([act, scenario]);
   const simulation = simulations.get(key) ?? system.simulation(act, scenario);
   if (simulations.size >= MAX_SIMULATIONS) simulations.clear();

@@ -33,7 +33,7 @@ export function shrink<Act, Scenario extends AnyScenario>(
   polish: boolean,
   budget: number = FULL_SHRINK_BUDGET,
 ): RunCounterexample<Act, Scenario> | undefined {
-  const runner = new CandidateRunner(system, property, Math.min(budget, system.shrinkBudget ?? budget));
+  const runner = new CandidateRunner(system, property, budget);
   const first = runner.run(start);
   if (first === undefined) return undefined;
   let best = first;

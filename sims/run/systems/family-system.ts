@@ -42,9 +42,7 @@ export abstract class FamilySystem<
   /** Returns what the subclass compiles for this act, such as the machines' tables. The result is cached. */
   compiled(act: Act): Compiled {
     const key = JSON.stringify(act);
-    const compiled = this.compiledByAct.get(key) ?? this.compile(this.draftFor(act), act);
-    this.compiledByAct.set(key, compiled);
-    return compiled;
+    return this.compiledByAct.getOrInsertComputed(key, () => this.compile(this.draftFor(act), act));
   }
 
   protected abstract compile(draft: Draft, act: Act): Compiled;

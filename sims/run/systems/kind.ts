@@ -13,7 +13,7 @@ type JsonObject = Readonly<Record<string, unknown>>;
 export type Migration = (file: JsonObject) => JsonObject;
 
 export interface SystemKind<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
-  /** Stored plans have this name. An `open composite` has added roles, and a `protocol` or a `system` is a user's own model. */
+  /** Stored plans have this name. An `open composite` has added roles and is of a release up to 0.13, and a `protocol` or a `system` is a user's own model. */
   readonly name: 'composite' | 'open composite' | 'delegated task' | 'protocol' | 'saga' | 'system';
   /** These are the format and the current version of the kind's failure files. */
   readonly failureFile: System['failureFile'];

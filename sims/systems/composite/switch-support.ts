@@ -6,7 +6,7 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import type { CompositeSwitchName, SwitchValue } from '../../../model/composite/switches.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 
-/** `generic` runs `sim`, `verify` and `compare` for a draft with roles of its own. */
+/** `generic` makes the searches of `verify` and `compare` for a draft with roles of its own. */
 export const ENGINES = ['sim', 'verify', 'prove', 'generic'] as const;
 export type Engine = (typeof ENGINES)[number];
 

@@ -64,8 +64,12 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
 
   /** Returns the machines as tables, which are compiled on first use. */
   get compiled(): CompiledDraft {
-    this.compiledDraft ??= new CompiledDraft(this.draft, this.properties);
+    this.compiledDraft ??= this.compile();
     return this.compiledDraft;
+  }
+
+  protected compile(): CompiledDraft {
+    return new CompiledDraft(this.draft, this.properties);
   }
 
   isRequired(property: Property): boolean {

@@ -5,6 +5,7 @@
  *
  * A party's `host` is the party on whose side of a network partition it stays. `SystemRefused` is the error for a mistake in the user's model.
  */
+import { CLIENT_ANSWERS } from '../../../model/composite/called-roles.ts';
 import {
   CALLER_OF_LOG_CLIENT,
   type CompositeFacts,
@@ -121,7 +122,10 @@ export class AddedRoles {
         throw new SystemRefused(
           `${id} sends ${output.event.type} to "${CALLER_OF_LOG_CLIENT}": only a ${LOG_CLIENT} has one, and sends it ANSWER`,
         );
-      return sameStepCall(caller, { type: ANSWER, value: String(output.event.value) });
+      const value = String(output.event.value);
+      if (!CLIENT_ANSWERS.some((each) => each === value))
+        throw new SystemRefused(`${id} answers with the value "${value}": ${nearestNameAdvice(value, CLIENT_ANSWERS)}`);
+      return sameStepCall(caller, { type: ANSWER, value });
     };
     const wired = (reaction: BehaviourReaction<unknown> | undefined) =>
       reaction && { ...reaction, outputs: reaction.outputs.map(outputOf) };

@@ -6,19 +6,12 @@
  * `$happen` carries a spontaneous event or a fault of the log, such as an outage. The engine caches each reaction by the state's `key` and the event,
  * and takes undefined for an ignored event.
  */
+import { type ClientAnswer, refusesWriter, replyOfClient } from '../../../model/composite/called-roles.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import { nearestNameAdvice } from '../../../model/nearest-name.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { canBecomeRefusalWithoutValue, type LogAccess, type LogReply, type Output } from '../../../model/outputs.ts';
-import {
-  type Behaviour,
-  type BehaviourReaction,
-  type PartyEvent,
-  type PartyOutput,
-  type StateView,
-  SystemRefused,
-} from '../../../model/system/model.ts';
+import type { Behaviour, BehaviourReaction, PartyEvent, PartyOutput, StateView } from '../../../model/system/model.ts';
 import type { AccessOutcome, Assembly, LogCaller, SpontaneousEvent } from '../../model-checker/assembly.ts';
 import { ANSWER, sameStepCall, unknownReplyTo } from './party-wiring.ts';
 import type { ChartStepper } from './steps.ts';
@@ -53,14 +46,13 @@ type LogInput =
   /** `way` selects among the events as which the log's chart may see the access. `$stray` records an abandoned write, and `$alone` lets one take effect. */
   | ({ readonly type: '$access'; readonly way: number } & LogCall)
   | ({ readonly type: '$write' } & LogCall)
-  | ({ readonly type: typeof ANSWER; readonly value: string } & LogCall)
+  | ({ readonly type: typeof ANSWER; readonly value: ClientAnswer } & LogCall)
   | { readonly type: '$stray'; readonly stray: AbandonedWrite }
   | { readonly type: '$alone'; readonly stray: AbandonedWrite; readonly way: number }
   | { readonly type: '$happen'; readonly what: Pick<SpontaneousEvent, 'event' | 'effect'> };
 
 type Applied = BehaviourReaction<LogState> & { readonly reply: LogReply | 'later' | undefined };
 
-const RESULTS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'];
 const observation = (role: 'log' | 'engine', body: ObservationBody): PartyOutput => ({ type: 'observe', role, body });
 /** If the log's chart answers `later`, it has split a CAS in two, and this event completes the write. */
 const secondHalf = (access: LogAccess): EventObject => ({
@@ -130,8 +122,7 @@ export class LogParty implements Behaviour<LogState> {
     const { access, client } = asked;
     if (state.isDown) return this.answerCaller({ state, outputs: [], reply: undefined }, asked);
     const applied = this.applyEvent(state, this.eventOf(state, asked, asked.way));
-    const isRefused = applied.reply === 'CAS.refused_handle' || applied.reply === 'CAS.refused_no_value';
-    if (client === undefined || isRefused) return this.answerCaller(applied, asked);
+    if (client === undefined || refusesWriter(applied.reply)) return this.answerCaller(applied, asked);
     return {
       state,
       outputs: [
@@ -153,20 +144,18 @@ export class LogParty implements Behaviour<LogState> {
     return { state: { ...state, chart: reaction?.target ?? state.chart, wasDecided }, outputs, reply };
   }
 
-  /** Records a client's answer. A value takes effect when a client first reports it, and a CAS has won if that is its own value. */
-  private recordClientAnswer(
-    state: LogState,
-    { access, value, client }: LogCall & { readonly value: string },
-  ): Applied {
-    if (!RESULTS.includes(value))
-      throw new SystemRefused(`${client} answers with the value "${value}": ${nearestNameAdvice(value, RESULTS)}`);
-    const isRead = access.operation === 'read';
+  /** Records a client's answer. A decision takes effect when a client first reports it. */
+  private recordClientAnswer(state: LogState, { access, value }: LogCall & { readonly value: ClientAnswer }): Applied {
+    const attempted = access.operation === 'cas' ? access.value : undefined;
     if (value === 'unknown' || value === 'EMPTY')
-      return { state, outputs: [], reply: isRead && value === 'EMPTY' ? 'READ.EMPTY' : undefined };
+      return { state, outputs: [], reply: replyOfClient(attempted, value, false) };
     const written = this.applyEvent({ ...state, chart: this.steps.initial }, { type: `CAS.${value}` });
     const isNew = written.state.chart !== state.chart;
-    const reply = isRead ? `READ.${value}` : isNew && access.value === value ? 'CAS.won' : `CAS.refused.${value}`;
-    return { state: written.state, outputs: isNew ? written.outputs : [], reply: reply as LogReply };
+    return {
+      state: written.state,
+      outputs: isNew ? written.outputs : [],
+      reply: replyOfClient(attempted, value, isNew),
+    };
   }
 
   /** Calls the caller back. The access's `outcome` may lose the reply, or the value in it. */

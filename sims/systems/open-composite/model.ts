@@ -8,7 +8,13 @@ import { foldsOfDraft } from '../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../model/composite/draft.ts';
 import { chartOf, mayGetAddressedMessages, outputsIn } from '../../../model/composite/generic-part.ts';
 import { minPostsOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
-import { builtInMachine, type ChartName, initialStateOfChild, kindOfChart } from '../../../model/composite/machines.ts';
+import {
+  builtInMachine,
+  type ChartName,
+  type InitialStatesOfChildren,
+  initialStateOfChild,
+  kindOfChart,
+} from '../../../model/composite/machines.ts';
 import { PROMISED } from '../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import { type ChildGroup, type CompositeMessage, LOG_REPLIES, type LogAccess } from '../../../model/outputs.ts';
@@ -54,7 +60,7 @@ export interface CompositeModelSetting {
   readonly ownFaults?: boolean;
 }
 
-export const NO_CLOCK = 'the generic engine keeps no time bounds';
+const NO_CLOCK = 'the generic engine keeps no time bounds';
 
 const factsOfParty = (party: PartyView): PartyFacts => party as PartyView & PartyFacts;
 const hasMark = (party: PartyView, mark: string): boolean => factsOfParty(party).marks.includes(mark);
@@ -78,6 +84,19 @@ function excused(claim: ModelProperty): ModelProperty {
   return claim.kind === 'leadsTo' ? { ...claim, holds: (world) => claim.holds(world) || isExcused(world) } : claim;
 }
 
+/** Gives a first and a last child with charts of their own the numbers 1 and 2. Any other child has 0. */
+export function startsOfCharts({ open }: Draft): InitialStatesOfChildren {
+  const { firstChild, lastChild } = open?.charts ?? {};
+  return { ...(firstChild && { firstChild: 1 }), ...(lastChild && { lastChild: 2 }) };
+}
+
+/** The network that carries the messages of `sendTo` and `reply`. */
+export function networkOf({ open }: Draft): Model['network'] {
+  const { order = 'none', loses = true, repeats = true, redelivers, capacity } = open?.network ?? {};
+  const links = { order, loses, ...repeatsOf(order, repeats, redelivers) };
+  return { ...links, timely: false, capacity: capacity ?? defaultNetworkCapacity(order), partitions: 0 };
+}
+
 class Composition {
   private readonly draft: Draft;
   private readonly setting: CompositeModelSetting;
@@ -95,7 +114,7 @@ class Composition {
   private readonly sweepsAfter: number;
   private readonly steps = new Map<ChartName, ChartStepper>();
   private readonly inboxes = new Map<string, Inbox>();
-  private readonly futures = new Map<string, FutureEffectsKey>();
+  private readonly futures = new Map<string, FutureEffectsKey | undefined>();
 
   constructor(draft: Draft, setting: CompositeModelSetting) {
     const { act, bounds } = setting;
@@ -104,8 +123,7 @@ class Composition {
     this.assembly = compositeRules(draft, act, bounds);
     this.heads = bounds.secondCoordinator ? ['head 1', 'head 2'] : ['head'];
     const preparing = act.children.filter((child) => groupOf(child) === 'preparing').length;
-    const { firstChild, lastChild } = draft.open?.charts ?? {};
-    const starts = { ...(firstChild && { firstChild: 1 }), ...(lastChild && { lastChild: 2 }) };
+    const starts = startsOfCharts(draft);
     this.children = act.children.map((child, place) => ({
       id: `child ${place + 1}`,
       chart:
@@ -166,20 +184,14 @@ class Composition {
         );
     const composite = { children: children.filter(({ group }) => group === 'preparing').length };
     const cast = this.added.buildParties(happenings.faults, setting.ownFaults ?? true, keepsOrder, composite);
-    const {
-      order = 'none',
-      loses = true,
-      repeats = true,
-      capacity = defaultNetworkCapacity(order),
-    } = open?.network ?? {};
-    const links = { order, loses, ...repeatsOf(order, repeats, open?.network?.redelivers) };
-    const { warnings, blindSpot } = caveatsOf(cast.roleWarnings, open?.properties ?? {}, links);
+    const network = networkOf(draft);
+    const { warnings, blindSpot } = caveatsOf(cast.roleWarnings, open?.properties ?? {}, network);
     return {
       name: setting.act.compositeId,
       parties: [...parties, ...cast.parties],
       happenings: [...happenings.all, ...cast.happenings],
       faults: cast.faults,
-      network: { ...links, timely: false, capacity, partitions: 0 },
+      network,
       ...(open?.within !== undefined && { within: open.within as unknown as StateCondition }),
       claims: modelPropertiesOf(open?.properties ?? {}).map(excused),
       symmetric: [...(open === undefined ? this.alikeChildren() : []), ...cast.symmetric],
@@ -224,9 +236,10 @@ class Composition {
 
   private stepsOf(name: ChartName): ChartStepper {
     const kind = kindOfChart(name);
-    const steps =
-      this.steps.get(name) ?? new ChartStepper(kind, chartOf(this.draft, name), builtInMachine(this.draft, kind));
-    this.steps.set(name, steps);
+    const steps = this.steps.getOrInsertComputed(
+      name,
+      () => new ChartStepper(kind, chartOf(this.draft, name), builtInMachine(this.draft, kind)),
+    );
     return steps;
   }
 
@@ -275,7 +288,12 @@ class Composition {
   /** Returns what decides whether a waiting message still matters. It is undefined if the chart can get events that are not known beforehand. */
   private futuresOf(name: ChartName, inbox: Inbox, mayCrash: boolean): FutureEffectsKey | undefined {
     const key = `${name} ${[...this.inboxes.values()].indexOf(inbox)} ${mayCrash}`;
-    if (this.futures.has(key) || mayGetAddressedMessages(this.draft, name)) return this.futures.get(key);
+    return this.futures.getOrInsertComputed(key, () =>
+      mayGetAddressedMessages(this.draft, name) ? undefined : this.newFuturesOf(name, inbox, mayCrash),
+    );
+  }
+
+  private newFuturesOf(name: ChartName, inbox: Inbox, mayCrash: boolean): FutureEffectsKey {
     const kind = kindOfChart(name);
     const orders = this.outputsOf('head').flatMap((output) => (output.type === 'tell' ? [output.order] : []));
     const timers = timersOf(this.draft).map((timer) => `TIMER.${timer}`);
@@ -287,8 +305,7 @@ class Composition {
       ...this.assembly.spontaneous.flatMap(({ at, event }) => (at === kind && event !== undefined ? [event] : [])),
       ...(kind === 'child' && hasOperator(this.draft, this.setting.bounds) ? this.messagesOf('operator') : []),
     ];
-    this.futures.set(key, this.stepsOf(name).futureEffectsKey(possible));
-    return this.futures.get(key);
+    return this.stepsOf(name).futureEffectsKey(possible);
   }
 
   private party(name: ChartName, id: string, { head = 0, place }: { head?: number; place?: number }): ModelledParty {

@@ -20,13 +20,7 @@ import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import {
-  BACK_TO_SENDER,
-  CHILD_GROUPS,
-  type CompositeMessage,
-  type LogReply,
-  type Output,
-} from '../../../model/outputs.ts';
+import { CHILD_GROUPS, type CompositeMessage, type LogReply, type Output } from '../../../model/outputs.ts';
 import {
   type Behaviour,
   type BehaviourReaction,
@@ -51,6 +45,7 @@ import {
   sameStepCall,
   unknownReplyTo,
 } from './party-wiring.ts';
+import { observationOfAddressed, receiverOf } from './steps.ts';
 
 /** A head that takes more folds than this in one step is taken to loop. A fold is a condition on all legs, such as "every child has voted yes". */
 const MOST_FOLDS = 64;
@@ -97,12 +92,11 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     return state.isDown ? undefined : this.takeAddressed(state, event);
   }
 
-  /** Takes a message that names its receiver. Such a message has no observation of its own, so this method adds one. */
   private takeAddressed(state: BuiltInPartyState, event: PartyEvent): Result {
     const taken = this.takeEvent(state, event);
     if (taken === undefined) return undefined;
     const { name } = this.view(taken.state);
-    const observed = this.observe({ type: 'moved', event: `${event.type} from ${event.from}`, state: name, tags: [] });
+    const observed = this.observe(observationOfAddressed(event, name));
     return { state: taken.state, outputs: [observed, ...taken.outputs] };
   }
 
@@ -220,10 +214,7 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
       }
       case 'send': {
         const { message, to } = output;
-        const address = to === BACK_TO_SENDER ? (event as PartyEvent).from : to;
-        if (to !== undefined && typeof address !== 'string')
-          throw new SystemRefused(`${id} replies to ${event.type}, which has no sender: use send() or sendTo()`);
-        if (typeof address === 'string') return addressed(address, { ...message, from: id });
+        if (to !== undefined) return addressed(receiverOf(id, to, event as PartyEvent), { ...message, from: id });
         if (link === undefined) return about === null ? [] : [sameStepCall(about, { type: '$take', event: message })];
         const isCall = mode !== 'run' && link.inbox.numberOf(message) >= 0;
         const sent = 'from' in message ? { type: '$arrive', message } : message;

@@ -25,10 +25,9 @@ import { actWithEveryKindOfChild } from '../composite/proved/problems.ts';
 import { provableComposite } from '../composite/proved/provable.ts';
 import { scenariosWithin } from '../composite/proved/scenarios.ts';
 import { type CompositeSearch, searchesFor } from '../composite/proved/searches.ts';
+import { systemOnTables } from './on-tables/simulated.ts';
 import { RoleTable } from './role-table.ts';
-import { scenariosFor } from './scenarios.ts';
 import { systemOfSearch, withOwnProperties } from './searches.ts';
-import { actUnder, GenericCompositeSystem } from './system.ts';
 
 const CHILDREN_IN_RUNS = 3;
 
@@ -102,16 +101,14 @@ export function provableWithRoles(
   const searches = searchesFor(draft, actWithEveryKindOfChild(like), faults, focus)
     .flat()
     .filter(({ bounds }) => bounds.composites === 1);
-  const plans = faults.map((bounds) => {
-    const act = actUnder({ ...plainAct(CHILDREN_IN_RUNS), joinRule: like.joinRule }, bounds);
-    return { act, scenarios: scenariosFor(draft, act, scenariosWithin(bounds)) };
-  });
+  const act = { ...plainAct(CHILDREN_IN_RUNS), joinRule: like.joinRule };
+  const plans = faults.map((bounds) => ({ act, scenarios: scenariosWithin(bounds) }));
   return {
     ...provable,
     ...(beyond && { beyond }),
     own: Object.keys(draft.open?.properties ?? {}),
     searches: [],
     refuting: (properties) => refuting(searched, properties, searches),
-    crossCheck: (runs) => crossCheckOf(new GenericCompositeSystem(searched), plans, draft)(runs),
+    crossCheck: (runs) => crossCheckOf(systemOnTables(searched), plans, draft)(runs),
   };
 }

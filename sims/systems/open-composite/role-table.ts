@@ -10,6 +10,7 @@
  */
 import {
   type CalledRoles,
+  CLIENT_ANSWERS,
   type ClientStep,
   ProofRefused,
   type RoleEvent,
@@ -38,7 +39,6 @@ import { Interner } from '../../model-checker/state/interner.ts';
 
 /** The id of the client whose access is under way. No draft knows this id, so only a reply reaches that client. */
 const CLIENT = 'any log client';
-const ANSWERS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'] as const;
 
 /** Beyond these limits, a role is taken to count without end, and two roles to call each other without end. */
 const MOST_STATES = 2_000;
@@ -252,7 +252,7 @@ export class RoleTable implements CalledRoles {
     // The caller reacts to the answer at once, so its own calls would come between those of the client.
     if (chain.answer !== undefined)
       throw new ProofRefused(`a ${LOG_CLIENT} that answers before its last call has ended`);
-    const answer = ANSWERS.find((value) => value === event.value);
+    const answer = CLIENT_ANSWERS.find((value) => value === event.value);
     if (to === CALLER_OF_LOG_CLIENT && event.from === CLIENT && event.type === 'ANSWER' && answer !== undefined)
       return this.runCalls({ ...chain, answer });
     const party = to === CLIENT && chain.client !== undefined ? this.client : this.parties.find(({ id }) => id === to);

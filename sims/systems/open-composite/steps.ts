@@ -24,9 +24,10 @@ import { type ChartStateConfig, statesWithPathsIn } from '../../../model/machine
 import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
 import { dottedPathOfStateKey } from '../../../model/machine/statechart.ts';
 import { nearestNameAdvice } from '../../../model/nearest-name.ts';
-import type { Output } from '../../../model/outputs.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
+import { BACK_TO_SENDER, type Output } from '../../../model/outputs.ts';
 import { anyOf } from '../../../model/system/compiler/state-view.ts';
-import type { StateView } from '../../../model/system/model.ts';
+import { type PartyEvent, type StateView, SystemRefused } from '../../../model/system/model.ts';
 
 /** For each machine, a copy whose alphabet has all events so far. Instances share it, so that they share its cached reactions. */
 const grown = new WeakMap<RoleMachine, RoleMachine & { readonly alphabet: EventObject[] }>();
@@ -35,6 +36,21 @@ const taken = new WeakSet<object>();
 
 /** Says whether a search or a run has taken this XState transition. A draft's charts are made anew whenever its file is read, which resets this. */
 export const wasTaken = (transition: object): boolean => taken.has(transition);
+
+/** A message that names its receiver has no observation of its own, so it gets this one. `state` is the receiver's state after it. */
+export const observationOfAddressed = ({ type, from }: PartyEvent, state: string): ObservationBody => ({
+  type: 'moved',
+  event: `${type} from ${from}`,
+  state,
+  tags: [],
+});
+
+/** Returns the address of a message that a party sends in its reaction to `event`. */
+export function receiverOf(party: string, to: string, event: PartyEvent): string {
+  if (to !== BACK_TO_SENDER) return to;
+  if (typeof event.from === 'string') return event.from;
+  throw new SystemRefused(`${party} replies to ${event.type}, which has no sender: use send() or sendTo()`);
+}
 
 export class ChartStepper {
   readonly initial: ChartState;
@@ -73,9 +89,7 @@ export class ChartStepper {
 
   numberOf(event: EventObject): number {
     const key = messageText(event);
-    const number = this.numbers.get(key) ?? this.role.alphabet.push(event) - 1;
-    this.numbers.set(key, number);
-    return number;
+    return this.numbers.getOrInsertComputed(key, () => this.role.alphabet.push(event) - 1);
   }
 
   /** Returns null if the state ignores the event. */

@@ -1,6 +1,6 @@
 /**
  * Makes a composite under a draft with functions (added roles or properties) available to the commands as a `System`. `genericComposite` wraps one
- * model. `GenericCompositeSystem` serves seeded runs of any act, and builds a model for each act on first use.
+ * model. `GenericCompositeSystem` repeats the seeded runs that releases up to 0.13 have stored, with a model for each act. New runs use `on-tables/`.
  *
  * `sent` is what identifies the system to a job, and `replayedUnder` is the `--draft` that a replay needs. `ownsStimuli` says that the model defines
  * which events can happen, so a replay that meets other ones blames the model. `keepInThread` keeps the jobs out of worker threads, since functions
@@ -17,18 +17,15 @@ import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, actSchema, whyNotSimulable, withChildren } from '../../composite/act.ts';
 import { claimProperty } from '../../generic/compiled.ts';
 import { type GenericScenario, genericScenarioSchema } from '../../generic/scenario.ts';
-import { GenericSimulator } from '../../generic/simulator.ts';
+import type { GenericSimulator } from '../../generic/simulator.ts';
 import { GenericSystem } from '../../generic/system.ts';
-import type { Choices } from '../../run/choices.ts';
 import type { Recorder } from '../../run/observations/recorder.ts';
 import { keepInThread } from '../../run/systems/in-thread.ts';
 import type { SystemKind } from '../../run/systems/kind.ts';
 import { SystemWithDefaults } from '../../run/systems/plain-system.ts';
-import type { CampaignFault, RunOutcome, System } from '../../system.ts';
-import { allowOptionValue } from '../composite/model-checked/allow-option.ts';
+import type { CampaignFault, System } from '../../system.ts';
 import { type CompositeBounds, FAULT_FREE } from '../composite/model-checked/bounds.ts';
 import { compositeBounds, compositeSettingSchema } from '../composite/model-checked/explorable.ts';
-import { countChildrenWithOwnMachine } from '../composite/model-checked/small-closure.ts';
 import { canComeUp, isLeftOut, isRequired } from '../composite/required.ts';
 import { whyNotJudged } from '../composite/switch-support.ts';
 import { type CompositeModelSetting, compositeJudging, compositeModel } from './model.ts';
@@ -81,48 +78,10 @@ const IN_RUNS: CompositeBounds = {
 const simulatedActSchema = actSchema.extend({
   faults: compositeSettingSchema.pick({ allow: true, logAccess: true }).optional(),
 });
-export type SimulatedAct = z.infer<typeof simulatedActSchema>;
-
-/** Returns the act with its faults named, if `limits` changes any of the usual bounds of seeded runs. */
-export function actUnder(act: Act, limits: Partial<CompositeBounds> = {}): SimulatedAct {
-  if (Object.keys(limits).length === 0) return act;
-  const bounds = { ...IN_RUNS, ...limits };
-  return { ...act, faults: { allow: allowOptionValue(bounds), logAccess: bounds.logAccess } };
-}
+type SimulatedAct = z.infer<typeof simulatedActSchema>;
 
 const boundsOf = ({ faults }: SimulatedAct): Parsed<CompositeBounds> =>
   faults === undefined ? parsed(IN_RUNS) : compositeBounds(faults);
-
-/** A trace's lines have numbers only within one model, so each recorder remembers the model of its last run. */
-const MODEL_OF_RECORDER = new WeakMap<Recorder, GenericSystem>();
-
-/** A composite that retries never comes to rest, so a whole run takes thousands of steps, however early it has failed. */
-class CompositeRunSimulator extends GenericSimulator {
-  private readonly system: GenericSystem;
-
-  constructor(system: GenericSystem, scenario: GenericScenario) {
-    super(system.compiled, scenario);
-    this.system = system;
-  }
-
-  runUntilViolated(choices: Choices, property: number, mostEvents: number): RunOutcome {
-    return this.runUntil(choices, (steps) => this.violatedAt[property] !== -1 || steps > mostEvents);
-  }
-
-  protected override runUntil(choices: Choices, isOver: (steps: number) => boolean): RunOutcome {
-    if (this.recorder !== undefined) MODEL_OF_RECORDER.set(this.recorder, this.system);
-    return super.runUntil(choices, isOver);
-  }
-}
-
-/** Returns the act with an optional last child, if the others can remain required. */
-function withOptionalChild(draft: Draft, act: SimulatedAct): SimulatedAct {
-  const last = act.children.at(-1);
-  const hasRoom =
-    act.joinRule === 'ALL_REQUIRED' && act.children.length > Math.max(1, countChildrenWithOwnMachine(draft));
-  if (last === undefined || !hasRoom || act.children.some(({ noPrepare }) => noPrepare === true)) return act;
-  return { ...act, joinRule: 'ALL_THEN_OPTIONAL', children: act.children.with(-1, { ...last, required: false }) };
-}
 
 export class GenericCompositeSystem
   extends SystemWithDefaults<Act, GenericScenario>
@@ -134,8 +93,6 @@ export class GenericCompositeSystem
   readonly replayedUnder: string;
   readonly failureFile = FAILURE_FILE;
   readonly ownsStimuli = true;
-  /** A replay costs as much as dozens on the specialised simulator. */
-  readonly shrinkBudget = 400;
   readonly properties: readonly Property[];
   override readonly judgement: MonitorSettings;
   private readonly byAct = new Map<string, GenericSystem>();
@@ -169,11 +126,11 @@ export class GenericCompositeSystem
   }
 
   simulation(act: Act, scenario: GenericScenario): GenericSimulator {
-    return new CompositeRunSimulator(this.systemFor(act, scenario.variant), scenario);
+    return this.systemFor(act).simulation(act, scenario);
   }
 
   trace(recorder: Recorder, act: Act, end?: number): readonly Observation[] {
-    return (MODEL_OF_RECORDER.get(recorder) ?? this.systemFor(act)).trace(recorder, act, end);
+    return this.systemFor(act).trace(recorder, act, end);
   }
 
   /** Offers a smaller act for shrinking. Saved choices are named by party, so only the last child can go, and none if the draft's properties might name it. */
@@ -201,19 +158,14 @@ export class GenericCompositeSystem
       .map((fault) => (fault.use === 'required' && !isOwn(fault) ? { ...fault, use: 'optional' } : fault));
   }
 
-  private systemFor(act: SimulatedAct, variant?: GenericScenario['variant']): GenericSystem {
-    return this.byAct.getOrInsertComputed(JSON.stringify([act, variant]), () => this.makeSystem(act, variant));
+  private systemFor(act: SimulatedAct): GenericSystem {
+    return this.byAct.getOrInsertComputed(JSON.stringify(act), () => this.makeSystem(act));
   }
 
-  private makeSystem(act: SimulatedAct, variant: GenericScenario['variant']): GenericSystem {
+  private makeSystem(act: SimulatedAct): GenericSystem {
     const bounds = boundsOf(act);
     if (!bounds.ok) throw new RangeError(`${act.faults?.allow} is no list of faults`);
-    const setting = {
-      act: variant === 'optional child' ? withOptionalChild(this.draft, act) : act,
-      bounds: variant === 'two coordinators' ? { ...bounds.value, secondCoordinator: true } : bounds.value,
-      mode: 'run',
-    } as const;
-    return genericComposite(this.draft, setting, PROPERTIES);
+    return genericComposite(this.draft, { act, bounds: bounds.value, mode: 'run' }, PROPERTIES);
   }
 }
 

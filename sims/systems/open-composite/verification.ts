@@ -14,25 +14,22 @@ import { distinctRemarks, nameInId, type Remark } from '../../../properties/resu
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Act } from '../../composite/act.ts';
-import { MAIN_SCENARIOS } from '../../composite/built-in-scenarios.ts';
 import { beyondWithinWarning } from '../../generic/beyond-within.ts';
 import type { TrialRunner } from '../../generic/vacuity.ts';
 import { sampledFailure } from '../../model-checker/counterexamples/sampled-failure.ts';
 import { type InterruptibleWork, withCountAsProgress } from '../../model-checker/slices.ts';
 import type { VerificationOutput } from '../../model-checker/verification-result.ts';
 import { CLOSURE_LEFT_OUT_REASON } from '../../model-checker/verification-result.ts';
-import { makingSampleRuns } from '../../run/campaign/sample.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../composite/model-checked/bounds.ts';
 import { whyBoundsCannotExercise } from '../composite/model-checked/needed-faults.ts';
-import type { SeenInRuns } from '../composite/model-checked/seeded-runs.ts';
+import { inSeededRuns, type SeenInRuns } from '../composite/model-checked/seeded-runs.ts';
 import { SMALL_SETTINGS_TEXT } from '../composite/model-checked/small-closure.ts';
 import type { VerificationOptions } from '../composite/model-checked/verification-options.ts';
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../composite/required.ts';
 import { whyNotJudged } from '../composite/switch-support.ts';
-import { NO_CLOCK } from './model.ts';
-import { scenariosFor } from './scenarios.ts';
+import type { CompositeSystem } from '../composite/system.ts';
+import { systemOnTables } from './on-tables/simulated.ts';
 import { type GenericCompositeSearch, hasOwnFaults, searching, smallLivenessSettings } from './searches.ts';
-import { actUnder, GenericCompositeSystem } from './system.ts';
 
 export interface GenericDraftOptions extends VerificationOptions {
   /** If true, each kind of fault gets its own search, since the generic engine has more states for the same schedules. */
@@ -40,7 +37,7 @@ export interface GenericDraftOptions extends VerificationOptions {
   readonly madeUpTries?: TrialRunner;
 }
 
-/** The number of seeded runs is divided by this, since a run of the generic engine costs as much as several specialised ones. */
+/** The number of seeded runs is divided by this, since a run with roles costs as much as several without. */
 const SHARE_OF_RUNS = 4;
 /** Once a property is violated, a search ends at this many states. */
 const AMPLE_STATES = 100_000;
@@ -84,7 +81,7 @@ export function* verifyingGenericDraft(
   specialised?: VerificationOutput,
 ): InterruptibleWork<VerificationOutput> {
   const onlyOwn = draft.open !== undefined && draft.written?.isOpen !== true;
-  const system = new GenericCompositeSystem(draft);
+  const system = systemOnTables(draft);
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
   const { closure } = options;
   const livenessCases =
@@ -120,13 +117,8 @@ export function* verifyingGenericDraft(
     done.set(search, verified);
     interrupted ||= verified.interrupted;
   }
-  const plan = {
-    act: actUnder(act, ruledOut(bounds)),
-    scenarios: scenariosFor(draft, act, MAIN_SCENARIOS),
-    seed: '1',
-  };
   const runs = interrupted ? 0 : Math.ceil(options.runs / SHARE_OF_RUNS);
-  const inRuns = yield* withCountAsProgress('seeded runs', makingSampleRuns(system, [{ plan, runs }]));
+  const inRuns = yield* withCountAsProgress('seeded runs', inSeededRuns(system, act, bounds, runs));
   const properties = judged.map((property): ExploredProperty => {
     const mode = property.kind === 'safety' ? 'search' : 'ends';
     const all = searches.filter((search) => search.mode === mode);
@@ -206,24 +198,8 @@ function caveatsOf(
   return { ...engineRemarks(remarks), ...(beyondWithin.length > 0 && { beyondWithin }) };
 }
 
-const counts = (system: GenericCompositeSystem, id: string): boolean =>
+const counts = (system: CompositeSystem, id: string): boolean =>
   system.properties.some((each) => each.id === id && system.isRequired(each));
-
-/** Faults that a search allows by default, but that the user has excluded, are excluded from the runs too. */
-function ruledOut({
-  coordinatorCrashes,
-  childCrashes,
-  logOutages,
-  unreachable,
-  lostReplies,
-}: CompositeBounds): Partial<CompositeBounds> {
-  return {
-    ...(coordinatorCrashes === 0 && { coordinatorCrashes }),
-    ...(childCrashes === 0 && { childCrashes }),
-    ...(logOutages === 0 && !unreachable && { logOutages, unreachable }),
-    ...(lostReplies === 'none' && { lostReplies, refusedWithoutValue: false }),
-  };
-}
 
 /** Combines the searches' verdict on a property with what the seeded runs have seen. */
 function verdictOf(
@@ -241,12 +217,13 @@ function verdictOf(
   });
   if (isLeftOut(property, draft) || !isRequired(property, draft))
     return verdictWith(searched?.verdict ?? 'not judged', false, whyNotClaimed(property, draft));
-  if (id === 'TB') return verdictWith('not judged', false, NO_CLOCK);
   const isSeen = exercised.includes(id);
   if (isSometimesProperty(draft, property) && isSeen && searched?.verdict !== 'held')
     return verdictWith('held', true, `in ${runs} seeded runs`);
   if (searched?.verdict === 'violated') return searched;
   if (violated.has(id)) return verdictWith('violated', true, `falls in ${runs} seeded runs`);
+  if (id === 'TB' && !isSeen) return verdictWith('not judged', false, 'only seeded runs have a clock');
+  if (id === 'TB') return verdictWith('held', true, `in ${runs} seeded runs`);
   if (searched === undefined) return verdictWith('not judged', false, CLOSURE_LEFT_OUT_REASON);
   const beyond = whyNotJudged('generic', draft, id);
   if (beyond !== undefined) return verdictWith('not judged', true, beyond);

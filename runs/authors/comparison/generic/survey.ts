@@ -14,17 +14,15 @@ import type { VerificationOutput } from '../../../../sims/model-checker/verifica
 import type { CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { sizesBeyondCounts } from '../../../../sims/systems/composite/proved/searches.ts';
 import { isLeftOut } from '../../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../../sims/systems/composite/switch-support.ts';
-import { NO_CLOCK } from '../../../../sims/systems/open-composite/model.ts';
+import { systemOnTables } from '../../../../sims/systems/open-composite/on-tables/simulated.ts';
 import {
   hasOwnFaults,
   monitorsOf,
   smallLivenessSettings,
   systemOfSearch,
 } from '../../../../sims/systems/open-composite/searches.ts';
-import { GenericCompositeSystem } from '../../../../sims/systems/open-composite/system.ts';
 import { isSometimesProperty, verdictIn } from '../../../../sims/systems/open-composite/verification.ts';
 import { type ComparedViolation, TOO_MANY_STATES } from '../../claims/search.ts';
 import { runUnlessStopped } from '../../judge/plan.ts';
@@ -49,7 +47,7 @@ export interface GenericSearchSetting {
   };
 }
 
-/** The generic engine has no clock, and runs only the properties that a draft has and claims. */
+/** The generic engine searches only the properties that a draft has and claims. */
 export type GenericSurvey = Survey & Required<Pick<PropertyPlan, 'isClaimed' | 'whyUnjudged'>>;
 
 /** A search that has found a violation ends at this many states, since a wrong draft may have endlessly many. */
@@ -83,18 +81,9 @@ export function genericSearchSettingsOf(
   ];
 }
 
-/** A draft's own properties have no proof. So they are also searched with one child more than each fold (a condition on the children's votes) counts. */
-function setupsBeyondCounts(drafts: Pair<Draft>): readonly GenericSearchSetting[] {
-  if (drafts.every(({ open }) => Object.keys(open?.properties ?? {}).length === 0)) return [];
-  return [...new Set(drafts.flatMap(sizesBeyondCounts))].map((children) => ({
-    name: `${children} children, which is one more than a fold counts`,
-    search: { act: plainAct(children), bounds: FAULT_FREE, mode: 'search', onlyOwn: true },
-  }));
-}
-
 /** If `onlyOwn` is true, the built-in properties are left to the specialised engines. */
 export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): GenericSurvey {
-  const systems = drafts.map((draft) => new GenericCompositeSystem(draft));
+  const systems = drafts.map(systemOnTables);
   const propertyIn = (side: ComparedSide, id: string): Property | undefined =>
     systems[side]?.properties.slice(onlyOwn ? PROPERTIES.length : 0).find((each) => each.id === id);
   const isRequired = (side: ComparedSide, id: string): boolean | undefined => {
@@ -105,19 +94,17 @@ export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, o
     checks: (id) =>
       id !== PROPERTY_NEEDING_CLOCK && (propertyIn(BASELINE, id) ?? propertyIn(CHANGED, id)) !== undefined,
     // A property that a draft has dropped counts as claimed if the other draft claims it.
-    isClaimed: (side, id) =>
-      id !== PROPERTY_NEEDING_CLOCK && (isRequired(side, id) ?? isRequired(otherSide(side), id)) === true,
+    isClaimed: (side, id) => (isRequired(side, id) ?? isRequired(otherSide(side), id)) === true,
     whyUnjudged(side, id) {
       const property = propertyIn(side, id);
       if (property === undefined) return 'it has no such property';
-      if (id === PROPERTY_NEEDING_CLOCK) return NO_CLOCK;
       const isBuiltIn = PROPERTIES.includes(property);
       if (isBuiltIn && isLeftOut(property, drafts[side])) return 'it is not claimed';
       return whyNotJudged('generic', drafts[side], property.id);
     },
     async run(side, ids, ended) {
       const properties = ids.flatMap((id) => propertyIn(side, id) ?? []);
-      const setups = [...genericSearchSettingsOf(drafts, options, onlyOwn), ...setupsBeyondCounts(drafts)]
+      const setups = genericSearchSettingsOf(drafts, options, onlyOwn)
         .map((setup) => (onlyOwn ? { ...setup, name: `own properties: ${setup.name}` } : setup))
         .filter((setup) => !ended.includes(setup.name) && properties.some((each) => isCheckedIn(setup, each)));
       const searched: Searched[] = [];
@@ -147,8 +134,8 @@ export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, o
   };
 }
 
-/** The id of the one built-in property that needs a clock, which the generic engine lacks. */
-export const PROPERTY_NEEDING_CLOCK = 'TB';
+/** The id of the one built-in property that needs a clock, which only seeded runs have. */
+const PROPERTY_NEEDING_CLOCK = 'TB';
 
 interface Searched {
   readonly setup: GenericSearchSetting;

@@ -13,14 +13,11 @@ import type { Verdicts } from '../../../simulator/plan-language.ts';
 const monitorsByDraft = new WeakMap<CompiledDraft, Map<string, JointMonitor>>();
 
 function jointMonitorOf(compiled: CompiledDraft, properties: readonly Property[]): JointMonitor {
-  const monitors = monitorsByDraft.get(compiled) ?? new Map<string, JointMonitor>();
-  const key = properties.map(({ id }) => id).join();
-  const known = monitors.get(key);
-  if (known !== undefined) return known;
-  const monitorSettings = monitorSettingsFor(compiled.draft.switches);
-  const monitor = new JointMonitor(properties.map((property) => new CompiledMonitor(property, monitorSettings)));
-  monitorsByDraft.set(compiled, monitors.set(key, monitor));
-  return monitor;
+  const monitors = monitorsByDraft.getOrInsertComputed(compiled, () => new Map());
+  return monitors.getOrInsertComputed(properties.map(({ id }) => id).join(), () => {
+    const monitorSettings = monitorSettingsFor(compiled.draft.switches);
+    return new JointMonitor(properties.map((property) => new CompiledMonitor(property, monitorSettings)));
+  });
 }
 
 /** `records` has the run's observations as `ObservationBuffer` stores them. `monitorStates` is scratch space for the monitors' states. */

@@ -2,9 +2,10 @@
  * This file simulates a call to the decision log, from the request to the reply, with the faults of both. A caller always gets a reply. If its
  * request or the log's response is lost, that reply is "unknown", as after a timeout, and the caller cannot tell which of the two has happened.
  */
+import { type ClientAnswer, refusesWriter, replyOfClient } from '../../../../model/composite/called-roles.ts';
 import { replyEventFor } from '../../../../model/composite/rogue-writes.ts';
 import { LOG_REPLIES, type LogReply } from '../../../../model/outputs.ts';
-import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/log-accesses.ts';
+import { CAS_ABORT, CAS_COMMIT_GUARDED, READ, valueWrittenBy } from '../../../composite/log-accesses.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
 import { observe, observeAtInstance } from './observations.ts';
 import type { Composite, Instance, LogCall, Process } from './parties.ts';
@@ -16,6 +17,8 @@ const READ_UNKNOWN: LogReplyIndex = LOG_REPLIES.indexOf('READ.unknown');
 const WRITE_UNKNOWN: LogReplyIndex = LOG_REPLIES.indexOf('CAS.unknown');
 const WRITE_WON: LogReplyIndex = LOG_REPLIES.indexOf('CAS.won');
 const WRITE_REFUSED_WITHOUT_VALUE: LogReplyIndex = LOG_REPLIES.indexOf('CAS.refused_no_value');
+
+const EMPTY_REGISTER = 0;
 
 /** This is what the log's machine does about an event. Only a faulty log reads first and `writes later`. */
 type LogOutcome = LogReplyIndex | 'writes later' | 'no reply';
@@ -50,10 +53,38 @@ export function requestArrives(run: CompositeRun, call: LogCall): LogReplyIndex 
   run.nameStep?.(`log access of ${caller.name}${isAtomic ? '' : ' takes effect'}`);
   if (!reachesLog(run, call)) return sendReply(run, call, 'no reply');
   if (call.access !== READ && caller.machine !== 'child') caller.composite.hasCoordinatorWritten = true;
-  const outcome = stepLog(run, caller.composite, eventAtLog(run, call));
+  const event = eventAtLog(run, call);
+  const additions = run.additions[caller.composite.index];
+  if (additions?.hasLogClient === true && !isRefusedUnread(run, caller.composite, event)) {
+    // A client runs at its caller, so it gets no request for which nobody waits.
+    if (isAwaited(call)) additions.askLogClient(call);
+    return undefined;
+  }
+  const outcome = stepLog(run, caller.composite, event);
   if (outcome !== 'writes later') return sendReply(run, call, outcome);
   world.schedule(world.now + run.timing.latency + latencyOfReply(run, call), { kind: 'log writes late', call });
   return undefined;
+}
+
+/** Whether the log refuses the writer or its handle. The built-in log makes these checks also if log clients keep its value. */
+const isRefusedUnread = (run: CompositeRun, composite: Composite, event: MachineEvent): boolean =>
+  run.compiled.programs.log
+    .step(ownerOfRegister(run, composite).logState, event)
+    .operations.some(({ type, argument }) => type === 'answer' && refusesWriter(LOG_REPLIES[argument]));
+
+/** A log client has answered with this value. A decision takes effect when a client first reports it. */
+export function clientAnswers(run: CompositeRun, call: LogCall, value: ClientAnswer): void {
+  const { composite } = call.caller;
+  const register = ownerOfRegister(run, composite);
+  const write = value === 'COMMIT' ? run.events.log.primary.commit : run.events.log.primary.abort;
+  const isDecision = value === 'COMMIT' || value === 'ABORT';
+  const isNew = isDecision && run.compiled.programs.log.step(EMPTY_REGISTER, write).next !== register.logState;
+  if (isNew) {
+    register.logState = EMPTY_REGISTER;
+    stepLog(run, composite, write);
+  }
+  const reply = replyOfClient(valueWrittenBy(call.access), value, isNew);
+  sendReply(run, call, reply === undefined ? 'no reply' : LOG_REPLIES.indexOf(reply), 'split');
 }
 
 /** A faulty log (M-44) has read earlier and writes now, so other parties may have read in between. */
@@ -127,11 +158,16 @@ function observeRegister(run: CompositeRun, id: number, composite: Composite): v
 
 // ---- the reply ------------------------------------------------------------------------------------------------------
 
-function sendReply(run: CompositeRun, call: LogCall, outcome: LogOutcome): LogReplyIndex | undefined {
+function sendReply(
+  run: CompositeRun,
+  call: LogCall,
+  outcome: LogOutcome,
+  logAccess = run.scenario.logAccess,
+): LogReplyIndex | undefined {
   if (call.fault === 'log reply lost' && outcome === WRITE_WON)
     observeAtInstance(run, call.caller, run.simulatorObservationIds.replyLost);
   const reply = replyAsReceived(call, outcome);
-  if (run.scenario.logAccess === 'atomic') return isAwaited(call) ? reply : undefined;
+  if (logAccess === 'atomic') return isAwaited(call) ? reply : undefined;
   run.world.schedule(run.world.now + latencyOfReply(run, call), { kind: 'log reply arrives', call, reply });
   return undefined;
 }

@@ -3,7 +3,7 @@
  * choices at a named choice point, and turns them into a fault. Several fault points of a party may share one choice point. Seeds and saved
  * failures depend on the names of the choice points, and on which choices are made in which order.
  */
-import type { OutsideFaultClass } from '../../../composite/faults.ts';
+import type { FaultKey, OutsideFaultClass } from '../../../composite/faults.ts';
 import { FAULT_CLASSES } from '../../../composite/scenario.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../run/choices.ts';
 import { DrawnFaults } from '../../../simulator/faults.ts';
@@ -75,6 +75,12 @@ export class DrawnCompositeFaults extends DrawnFaults {
     const subsets = 1 << FAULT_CLASSES.length;
     this.choices = choices;
     this.classesOn = this.isSwarm ? choices.pick(this.choicePoints.indexOf('swarm'), subsets) : subsets - 1;
+  }
+
+  isOn(faultClass: FaultKey): boolean {
+    return (
+      this.run.scenario.faults[faultClass] > 0 && (this.classesOn & (1 << FAULT_CLASSES.indexOf(faultClass))) !== 0
+    );
   }
 
   private answerForParty(party: Process): void {

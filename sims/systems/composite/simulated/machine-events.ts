@@ -100,7 +100,5 @@ export type MachineEvents = ReturnType<typeof lookUp>;
 const known = new WeakMap<CompiledDraft, MachineEvents>();
 
 export function machineEventsOf(compiled: CompiledDraft): MachineEvents {
-  const events = known.get(compiled) ?? lookUp(compiled);
-  known.set(compiled, events);
-  return events;
+  return known.getOrInsertComputed(compiled, () => lookUp(compiled));
 }

@@ -77,7 +77,5 @@ export class ProgressAndBoundLookup {
 const byDraft = new WeakMap<CompiledDraft, ProgressAndBoundLookup>();
 
 export function progressAndBoundLookupOf(compiled: CompiledDraft): ProgressAndBoundLookup {
-  const meanings = byDraft.get(compiled) ?? new ProgressAndBoundLookup(compiled);
-  byDraft.set(compiled, meanings);
-  return meanings;
+  return byDraft.getOrInsertComputed(compiled, () => new ProgressAndBoundLookup(compiled));
 }

@@ -38,6 +38,9 @@ export function stepMachineInstance(run: CompositeRun, instance: Instance, event
       case 'send':
         send(run, instance, argument);
         break;
+      case 'send to':
+        run.additions[instance.composite.index]?.sendFrom(instance, argument);
+        break;
       case 'tell':
         tellLegs(run, instance, argument);
         break;
@@ -82,8 +85,7 @@ function send({ world, operatorTarget }: CompositeRun, sender: Instance, message
 }
 
 function tellLegs(run: CompositeRun, head: Instance, order: MachineEvent): void {
-  for (const child of run.addressees[order] as readonly number[])
-    stepMachineInstance(run, head.legs[child] as Instance, order);
+  for (const child of run.addresseesOf(order)) stepMachineInstance(run, head.legs[child] as Instance, order);
 }
 
 /** A timer that is resumed keeps the deadline that it had before, also over a crash. */

@@ -19,6 +19,7 @@ import {
 import { OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../composite/faults.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
 import { type Delay, type FaultPoint, type Faults, messageFaultPointName } from '../../../simulator/faults.ts';
+import type { MachineEvent } from '../../../simulator/parties.ts';
 import { type Protocol, World } from '../../../simulator/world.ts';
 import type { Simulation } from '../../../system.ts';
 import { FAULT_POINT_NAMES, type OutsideFault } from './fault-points.ts';
@@ -48,7 +49,17 @@ export type CompositeEvent = Readonly<
   | { kind: 'outside fault'; source: OutsideSource }
   | { kind: 'bound is due'; instance: Instance; bound: TimeBoundName }
   | { kind: 'sweep'; composite: Composite }
+  | { kind: 'of an added role'; take(): void }
 >;
+
+/** Runs the roles that a draft's file adds to one composite. */
+export interface Additions {
+  /** Whether the role `logClient` replaces the log. */
+  readonly hasLogClient: boolean;
+  /** `message` is an index into `CompiledDraft.addressed`. */
+  sendFrom(sender: Instance, message: number): void;
+  askLogClient(call: LogCall): void;
+}
 
 type Listeners = Pick<Simulation, 'counters' | 'recorder' | 'narrator'>;
 
@@ -74,8 +85,9 @@ export class CompositeRun {
   readonly isLastOptional: boolean;
   /** Each child has its group at its index. */
   readonly groups: readonly ChildGroup[];
-  /** A head gives an order to several legs at once. By the order's event number, this has the indexes of the children whose legs get it. */
-  readonly addressees: readonly (readonly number[])[];
+  /** By the index of a composite: the roles and properties that the draft's file adds, if any. */
+  additions: readonly Additions[] = [];
+  private readonly addressees: (readonly number[] | undefined)[] = [];
   /** The parties are the coordinator, the sinks, the second coordinator and the operator, in this order. */
   readonly parties: Process[] = [];
   readonly coordinator: Process;
@@ -130,7 +142,6 @@ export class CompositeRun {
     const fewestRequired = Math.max(1, Object.keys(compiled.draft.written?.starts ?? {}).length);
     this.isLastOptional = scenario.optional && act.joinRule === 'ALL_REQUIRED' && act.children.length > fewestRequired;
     this.groups = this.isLastOptional ? declaredGroups.with(-1, 'optional') : declaredGroups;
-    this.addressees = compiled.leg.events.map(({ type }) => this.childrenIn(childGroupsOfOrder(type)));
     const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
     this.promisesNeeded = minPostsOf(joinRule, this.preparingCount);
     this.folds = new Folds(compiled, foldsOfDraft(compiled.draft, joinRule), this.groups);
@@ -165,6 +176,12 @@ export class CompositeRun {
   }
 
   private readonly tellNarrator = (what: string): void => this.listeners.narrator?.stimulus(this.world.now, what);
+
+  /** A head gives an order to several legs at once. Returns the indexes of the children whose legs get it. */
+  addresseesOf(order: MachineEvent): readonly number[] {
+    this.addressees[order] ??= this.childrenIn(childGroupsOfOrder(this.compiled.leg.events[order]?.type as string));
+    return this.addressees[order];
+  }
 
   hasTag(child: Instance, tag: string): boolean {
     return this.compiled.child.tags[child.state]?.has(tag) === true;

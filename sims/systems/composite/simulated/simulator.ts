@@ -144,6 +144,9 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
       case 'sweep':
         this.sweep(event.composite);
         break;
+      case 'of an added role':
+        event.take();
+        break;
     }
   }
 
@@ -209,7 +212,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   // ---- crashes ------------------------------------------------------------------------------------------------------
 
   /** A party may crash after each of its reactions. The world then drops the messages to it, until it restarts the party. */
-  private crashIfDue(party: Process): void {
+  crashIfDue(party: Process): void {
     const mayCrash = party.role !== 'operator' && party.crashes < this.scenario.crashesPerParty;
     if (mayCrash) this.current.world.crashIfDue(party);
   }
@@ -258,7 +261,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     return this.drawnFaults.choicePoints;
   }
 
-  private get drawnFaults(): DrawnCompositeFaults {
+  get drawnFaults(): DrawnCompositeFaults {
     this.knownDrawnFaults ??= new DrawnCompositeFaults(this.current);
     return this.knownDrawnFaults;
   }

@@ -6,7 +6,6 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { chartOf } from '../../../../model/composite/generic-part.ts';
 import { builtInMachine, MACHINE_KINDS, type MachineKind } from '../../../../model/composite/machines.ts';
-import { nondeterminismText, watchingClockAndRandom } from '../../../../model/machine/ambient.ts';
 import { nearestNameAdvice } from '../../../../model/nearest-name.ts';
 import { modelPropertiesOf } from '../../../../model/system/claims.ts';
 import {
@@ -34,13 +33,13 @@ export const ownPropertiesIn = ({ open }: Draft): readonly ModelProperty[] => mo
 export const hasOwnPropertiesOnTables = (draft: Draft): boolean =>
   draft.written?.isOpen !== true && ownPropertiesIn(draft).length > 0;
 
-/** So many evaluations are watched for a reading of the clock or of chance. */
-const WATCHED_EVALUATIONS = 200;
+export const CHARTS_OF_CHILDREN = ['child', 'firstChild', 'lastChild'] as const;
 
-const CHARTS_OF_CHILDREN = ['child', 'firstChild', 'lastChild'] as const;
-
-const idOf = (kind: MachineKind, index: number, count: number): string =>
+export const idOf = (kind: MachineKind, index: number, count: number): string =>
   kind === 'child' || kind === 'leg' || count > 1 ? `${kind} ${index + 1}` : kind;
+
+export const statesText = (parties: readonly PartyView[]): string =>
+  parties.map(({ id, isUp, name }) => `${id} is ${isUp ? '' : 'down, '}${name}`).join('; ');
 
 /** Returns a world that builds the parties of a role when a condition reads that role. */
 export const worldOf = (partiesOf: (kind: MachineKind) => readonly PartyView[]): GlobalStateView =>
@@ -58,38 +57,24 @@ export class TableConditions {
   private readonly draft: Draft;
   private readonly steppers = new Map<string, ChartStepper>();
   private readonly views = new Map<MachineKind, Map<string | undefined, StateView>>();
-  private evaluations = 0;
 
   constructor(draft: Draft) {
     this.draft = draft;
   }
 
-  /** Throws `SystemRefused` unless the condition of the property with this id returns a boolean. */
+  /** Throws `SystemRefused` unless the condition of the property with this id returns a boolean. The seeded runs test that it is pure. */
   holds(id: string, condition: StateCondition, parties: TableParties): boolean {
-    const evaluate = (): unknown => condition(worldOf((kind) => this.viewsOf(kind, parties[kind])));
     let problem: string;
     try {
-      const isWatched = this.evaluations++ < WATCHED_EVALUATIONS;
-      const { value, read } = isWatched ? watchingClockAndRandom(evaluate) : { value: evaluate(), read: [] };
-      if (typeof value === 'boolean' && read[0] === undefined) return value;
-      problem =
-        read[0] === undefined ? ` returns ${String(value)}, and not true or false` : `: ${nondeterminismText(read[0])}`;
+      const value: unknown = condition(worldOf((kind) => this.viewsOf(kind, parties[kind])));
+      if (typeof value === 'boolean') return value;
+      problem = ` returns ${String(value)}, and not true or false`;
     } catch (error) {
       problem = ` throws: ${error instanceof Error ? error.message : String(error)}`;
     }
-    throw new SystemRefused(`the property ${id}${problem}\n  where ${this.statesText(MACHINE_KINDS, parties)}`);
-  }
-
-  /** Names the states of the parties that the condition reads. */
-  textOfStatesRead(condition: StateCondition, parties: TableParties): string {
-    const read = new Set<MachineKind>();
-    condition(
-      worldOf((kind) => {
-        read.add(kind);
-        return this.viewsOf(kind, parties[kind]);
-      }),
+    throw new SystemRefused(
+      `the property ${id}${problem}\n  where ${statesText(MACHINE_KINDS.flatMap((kind) => this.viewsOf(kind, parties[kind])))}`,
     );
-    return this.statesText([...read], parties);
   }
 
   viewsOf(kind: MachineKind, parties: readonly TableParty[]): readonly PartyView[] {
@@ -99,14 +84,7 @@ export class TableConditions {
     });
   }
 
-  private statesText(kinds: readonly MachineKind[], parties: TableParties): string {
-    return kinds
-      .flatMap((kind) => this.viewsOf(kind, parties[kind]))
-      .map(({ id, isUp, name }) => `${id} is ${isUp ? '' : 'down, '}${name}`)
-      .join('; ');
-  }
-
-  private viewOf(kind: MachineKind, key: string | undefined): StateView {
+  viewOf(kind: MachineKind, key: string | undefined): StateView {
     return this.views
       .getOrInsertComputed(kind, () => new Map())
       .getOrInsertComputed(key, () => this.newView(kind, key));

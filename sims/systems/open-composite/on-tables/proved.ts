@@ -9,6 +9,7 @@
 
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { MachineKind } from '../../../../model/composite/machines.ts';
+import type { MachineTable } from '../../../../model/machine/table.ts';
 import type { ModelProperty, PartyView } from '../../../../model/system/model.ts';
 import type { StateInvariant, StatesOfViews } from '../../../prover/problem.ts';
 import type { ProverInput } from '../../../prover/provable.ts';
@@ -73,14 +74,32 @@ class AssumedChildren {
 const withoutId = (view: PartyView): PartyView =>
   Object.defineProperty({ ...view }, 'id', { get: refuse, enumerable: true });
 
-function invariantOf({ id, holds }: ModelProperty, conditions: TableConditions): StateInvariant {
-  function holdsAmong(states: StatesOfViews, views: readonly View[]): boolean {
+/** In a view the operator never waits for the log, since its access is part of one step. Returns the keys of the states in which it really does. */
+function waitingStatesOf(operator: MachineTable | undefined): readonly string[] {
+  if (operator === undefined) return [];
+  const { states, rows } = operator.toCompleteTable();
+  const calling = rows.filter(([, , outputs]) => outputs.some(({ type }) => type === 'call'));
+  return [...new Set(calling.flatMap(([, next]) => states[next]?.key ?? []))];
+}
+
+/** The invariant of a `sometimes` is that it never holds. */
+function invariantOf({ id, kind, holds }: ModelProperty, conditions: TableConditions): StateInvariant {
+  const waitingStates = new Map<MachineTable | undefined, readonly string[]>();
+  const holdsAmong: StateInvariant['holdsAmong'] = (states, views) =>
+    [undefined, ...waitingStates.getOrInsertComputed(states.machines.operator, waitingStatesOf)].every((waiting) =>
+      holdsWith(waiting, states, views),
+    );
+
+  function holdsWith(waitingOperator: string | undefined, states: StatesOfViews, views: readonly View[]): boolean {
     const { heads, shared } = views[0] as View;
     const global = { ...states.shared.get(shared), heads: states.heads.get(heads) };
     if (global.heads.length > 1) throw new NotProvableByViews('an own property is not proved with two coordinators');
     const locals = views.map(({ local }) => states.locals.get(local));
     const distinct = new Map(locals.map((local) => [`${local.child} ${local.legs} ${local.down}`, local]));
-    const parties = partiesIn(states.machines, global, [...distinct.values()]);
+    const parties = {
+      ...partiesIn(states.machines, global, [...distinct.values()]),
+      ...(waitingOperator !== undefined && { operator: [{ key: waitingOperator, isDown: false }] }),
+    };
     const legs = conditions.viewsOf('leg', parties.leg);
     const possible = conditions
       .viewsOf('child', parties.child)
@@ -92,11 +111,11 @@ function invariantOf({ id, holds }: ModelProperty, conditions: TableConditions):
     const untried: (readonly boolean[])[] = [[]];
     for (const given of untried) {
       const assumed = new AssumedChildren(possible, given);
-      const partiesOf = (kind: MachineKind): readonly PartyView[] => {
-        if (kind === 'child' || kind === 'leg') return assumed.listOf(kind);
-        return kind === 'log' ? ofLog : conditions.viewsOf(kind, parties[kind]);
+      const partiesOf = (role: MachineKind): readonly PartyView[] => {
+        if (role === 'child' || role === 'leg') return assumed.listOf(role);
+        return role === 'log' ? ofLog : conditions.viewsOf(role, parties[role]);
       };
-      if (!isTrue(() => holds(worldOf(partiesOf))) && assumed.isConsistent) return false;
+      if (!returns(kind === 'always', () => holds(worldOf(partiesOf))) && assumed.isConsistent) return false;
       for (let last = given.length; last < assumed.answers.length; last++)
         untried.push([...assumed.answers.slice(0, last), true]);
     }
@@ -106,20 +125,20 @@ function invariantOf({ id, holds }: ModelProperty, conditions: TableConditions):
 }
 
 /** A view may be unreachable, so a condition that throws in one is only not proved. */
-function isTrue(evaluate: () => unknown): boolean {
+function returns(expected: boolean, evaluate: () => unknown): boolean {
   try {
-    return evaluate() === true;
+    return evaluate() === expected;
   } catch (error) {
     if (error instanceof NotProvableByViews) throw error;
     return false;
   }
 }
 
-/** Returns the problems for the draft's own properties of the kind `always`, on the same models and faults as those of `provable`. */
+/** Returns the problems for the draft's own `always` and `sometimes`, on the same models and faults as those of `provable`. */
 export function provableOwnProperties(draft: Draft, provable: ProverInput): Pick<ProverInput, 'settings' | 'beyond'> {
   const conditions = new TableConditions(draft);
   const invariants = ownPropertiesIn(draft).flatMap((each) =>
-    each.kind === 'always' ? [invariantOf(each, conditions)] : [],
+    each.kind === 'leadsTo' ? [] : [invariantOf(each, conditions)],
   );
   const settings = provable.settings.map(({ name, problems }) => ({
     name,

@@ -1,117 +1,83 @@
 /**
- * Runs a draft that adds only properties on the specialised simulator, with the scenarios, faults and clock of any other draft. The simulator checks
- * those properties after each event, and writes a violation into the trace, where the property's monitor (`claimProperty`) finds it.
+ * Runs a draft with roles or properties on the specialised simulator, so that it has the scenarios, the faults and the clock of any other draft. Each
+ * composite of a run has its own parties of the added roles (`added-simulator.ts`).
  */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
-import type { ModelProperty } from '../../../../model/system/model.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import type { Act } from '../../../composite/act.ts';
-import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
+import { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
-import { claimProperty } from '../../../generic/compiled.ts';
+import { type CompiledModel, claimProperty } from '../../../generic/compiled.ts';
+import { campaignFaults, NETWORK_FAULTS } from '../../../generic/faults.ts';
+import type { Choices } from '../../../run/choices.ts';
 import { keepInThread } from '../../../run/systems/in-thread.ts';
 import type { PointOfNoReturn } from '../../../run/timeline/no-return.ts';
-import { ownerOfRegister } from '../../composite/simulated/decision-log.ts';
-import { observe } from '../../composite/simulated/observations.ts';
-import type { Composite, Instance } from '../../composite/simulated/parties.ts';
+import type { CampaignFault, RunOutcome } from '../../../system.ts';
+import type { CompositeRun } from '../../composite/simulated/run.ts';
 import { Simulator } from '../../composite/simulated/simulator.ts';
 import { CompositeSystem } from '../../composite/system.ts';
-import { hasOwnPropertiesOnTables, ownPropertiesIn, TableConditions, type TableParties } from './conditions.ts';
+import { startsOfCharts } from '../model.ts';
+import { addedModelOf } from './added-model.ts';
+import { AddedSimulator, scenarioOfRoles } from './added-simulator.ts';
+import { ChartTable } from './chart-table.ts';
+import { ownPropertiesIn, TableConditions } from './conditions.ts';
 
-/** A `leadsTo` is `due` if its first condition has held, and its second has not since. */
-type Progress = 'not exercised' | 'exercised' | 'due' | 'violated';
+class SimulatorWithAdditions extends Simulator {
+  readonly model: CompiledModel;
+  private readonly additions: readonly AddedSimulator[];
+  private readonly allChoicePoints: readonly string[];
+  private choices: Choices = { pick: () => 0 };
 
-/** One property in one of the composites of a run. */
-interface Watch {
-  readonly property: ModelProperty;
-  /** The property's index among those of the system. */
-  readonly index: number;
-  readonly composite: Composite;
-  progress: Progress;
-}
-
-class SimulatorWithProperties extends Simulator {
-  private readonly conditions: TableConditions;
-  private readonly watches: readonly Watch[];
-
-  constructor(compiled: CompiledDraft, act: Act, scenario: CompositeScenario, conditions: TableConditions) {
-    super(compiled, act, scenario);
-    this.conditions = conditions;
-    this.watches = this.current.composites.flatMap((composite) =>
-      ownPropertiesIn(compiled.draft).map(
-        (property, place): Watch => ({
-          property,
-          index: PROPERTIES.length + place,
-          composite,
-          progress: 'not exercised',
-        }),
-      ),
+  constructor(system: SystemWithAdditions, act: Act, scenario: CompositeScenario) {
+    super(system.compiled, act, scenario);
+    const run = this.current;
+    this.model = system.modelFor(run);
+    this.additions = run.composites.map((composite) => new AddedSimulator(this.model, run, composite, this));
+    run.additions = this.additions;
+    const added = this.additions.flatMap(({ choicePoints }, index) =>
+      choicePoints.map((name) => `roles ${index + 1}: ${name}`),
     );
+    this.allChoicePoints = [...super.choicePoints, ...added];
+  }
+
+  override get choicePoints(): readonly string[] {
+    return this.allChoicePoints;
+  }
+
+  override run(choices: Choices): RunOutcome {
+    this.choices = choices;
+    return super.run(choices);
   }
 
   protected override takeEvents(): boolean {
-    for (const watch of this.watches) watch.progress = 'not exercised';
-    this.afterEvent();
+    for (const [index, each] of this.additions.entries()) {
+      const first = super.choicePoints.length + index * each.choicePoints.length;
+      each.start({ pick: (choicePoint, count) => this.choices.pick(first + choicePoint, count) });
+    }
     const quiet = super.takeEvents();
-    for (const watch of this.watches) this.finish(watch, quiet);
+    for (const each of this.additions) each.finish(quiet);
     return quiet;
   }
 
   afterEvent(): void {
-    for (const watch of this.watches) {
-      const { property, progress, composite } = watch;
-      if (progress === 'violated' || (property.kind === 'sometimes' && progress === 'exercised')) continue;
-      const parties = this.partiesOf(composite);
-      const holds = (condition: ModelProperty['holds']): boolean =>
-        this.conditions.holds(property.id, condition, parties);
-      if (property.kind === 'leadsTo') {
-        if (progress === 'due' || holds(property.from)) watch.progress = holds(property.holds) ? 'exercised' : 'due';
-      } else if (holds(property.holds)) watch.progress = 'exercised';
-      else if (property.kind === 'always') this.reportViolation(watch, `${property.id} is violated`);
-    }
+    for (const each of this.additions) if (!each.afterEvent()) this.current.world.cutShort();
   }
 
-  /** As in Theorem 2, nothing is owed after a legal stop, or to a party that has lost the log or its coordinator for good. */
-  private finish(watch: Watch, quiet: boolean): void {
-    const { isLogGone, coordinators } = this.current;
-    const { progress, index, composite, property } = watch;
-    if (progress === 'exercised') (this.counters.exercised[index] as number)++;
-    if (progress !== 'due' || composite.hadLegalStop || isLogGone || coordinators.some(({ isDown }) => isDown)) return;
-    if (quiet) this.reportViolation(watch, `Nothing more happens, and ${property.id} is still owed`);
-    else (this.counters.unjudged[index] as number)++;
-  }
-
-  private reportViolation(watch: Watch, lead: string): void {
-    const { property, composite } = watch;
-    const text = `${lead}: ${this.conditions.textOfStatesRead(property.holds, this.partiesOf(composite))}`;
-    const body = { type: 'stepped', step: 'violation', text, violates: property.id } as const;
-    watch.progress = 'violated';
-    observe(this.current, this.compiled.observationId('engine', body, false), composite);
-  }
-
-  private partiesOf(composite: Composite): TableParties {
-    const { compiled, current } = this;
-    const partyOf = ({ machine, state, party }: Instance) => ({
-      key: compiled[machine].keys[state],
-      isDown: party.isDown,
-    });
-    const heads = current.coordinators.map((coordinator) => composite.instanceAt(coordinator));
-    return {
-      head: heads.map(partyOf),
-      leg: heads.flatMap(({ legs }) => legs.map(partyOf)),
-      child: composite.children.map(partyOf),
-      log: [{ key: compiled.log.keys[ownerOfRegister(current, composite).logState], isDown: false }],
-      operator: [partyOf(composite.instanceAt(current.operator))],
-    };
+  /** The timer of a role may be longer than any of the composite, and may start another one. */
+  goesOnAtStandstill(): boolean {
+    const { world, timing } = this.current;
+    const longestTimer = Math.max(...this.additions.map((each) => each.longestTimer));
+    return world.now < Math.max(world.lastProgressAt, timing.faultsEndAt) + 2 * longestTimer;
   }
 }
 
-class SystemWithProperties extends CompositeSystem {
+class SystemWithAdditions extends CompositeSystem {
   override readonly properties: readonly Property[];
   private readonly conditions: TableConditions;
+  private readonly models = new Map<string, CompiledModel>();
 
   constructor(draft: Draft) {
     super(draft);
@@ -120,19 +86,53 @@ class SystemWithProperties extends CompositeSystem {
     keepInThread(this);
   }
 
-  override simulation(act: Act, scenario: CompositeScenario): Simulator {
-    return new SimulatorWithProperties(this.compiled, act, scenario, this.conditions);
+  private get hasFixedTables(): boolean {
+    return this.draft.written?.isOpen !== true;
   }
 
-  /** The search for that step knows only the built-in properties. */
+  protected override compile(): CompiledDraft {
+    const { draft } = this;
+    if (this.hasFixedTables || draft.written === undefined) return super.compile();
+    const withStarts = { ...draft, written: { ...draft.written, starts: startsOfCharts(draft) } };
+    return new CompiledDraft(withStarts, this.properties, (_, kind) => new ChartTable(draft, kind));
+  }
+
+  modelFor(run: CompositeRun): CompiledModel {
+    const key = JSON.stringify([run.groups, run.coordinators.length, run.timing.latency]);
+    return this.models.getOrInsertComputed(key, () => addedModelOf(run, this.conditions));
+  }
+
+  override simulation(act: Act, scenario: CompositeScenario): SimulatorWithAdditions {
+    return new SimulatorWithAdditions(this, act, scenario);
+  }
+
+  override faults(act: Act, scenarios: readonly CompositeScenario[]): readonly CampaignFault[] {
+    const { model } = this.simulation(act, scenarios[0] as CompositeScenario).model;
+    const ofRoles = scenarios.map((each) => scenarioOfRoles(each));
+    return [...super.faults(act, scenarios), ...campaignFaults(model, ofRoles).slice(NETWORK_FAULTS.length)];
+  }
+
+  /** The search for that step knows only fixed tables and the built-in properties. */
   override noReturn(
     run: Parameters<CompositeSystem['noReturn']>[0],
     trace: readonly Observation[],
   ): PointOfNoReturn | undefined {
-    return trace.some(({ violates }) => violates !== undefined) ? undefined : super.noReturn(run, trace);
+    const isOfOwnProperty = trace.some(({ violates }) => violates !== undefined);
+    return this.hasFixedTables && !isOfOwnProperty ? super.noReturn(run, trace) : undefined;
+  }
+
+  /** Without fixed tables, the charts themselves record which transitions were taken (`wasTaken`). */
+  override tables(): ReturnType<CompositeSystem['tables']> {
+    return this.hasFixedTables ? super.tables() : {};
+  }
+
+  override withoutEffect(): string | undefined {
+    return this.hasFixedTables ? super.withoutEffect() : undefined;
   }
 }
 
-/** Returns the specialised simulator's system of a draft without roles, which also checks the draft's own properties. */
+/** Returns the specialised simulator's system of any draft. */
 export const systemOnTables = (draft: Draft): CompositeSystem =>
-  hasOwnPropertiesOnTables(draft) ? new SystemWithProperties(draft) : new CompositeSystem(draft);
+  draft.written?.isOpen === true || ownPropertiesIn(draft).length > 0
+    ? new SystemWithAdditions(draft)
+    : new CompositeSystem(draft);

@@ -5,7 +5,6 @@ import type { ClaimAnswer, ComparisonResult } from '../../../../properties/resul
 import type { DraftReloader } from '../../../../runs/authors/claims/repairs.ts';
 import { compareDrafts } from '../../../../runs/authors/comparison/comparison.ts';
 import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
-import { writtenHandlersOf } from '../../../../runs/authors/comparison/generic/written-handlers.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { compositeChange, unusualFaultsOfChange } from '../../../../runs/inputs/drafts/draft-change.ts';
 import { trackEditedTransitionsOf } from '../../../../runs/inputs/drafts/file-details.ts';
@@ -47,7 +46,7 @@ export function comparedClaims(
   const rereading: DraftReloader = {
     namedSwitches: [],
     withSuffix: (suffix) => ({ ok: true, value: draftFrom('changed.ts', withSuffix(definition, suffix)) }),
-    writtenIn: (reading) => (reading.written?.isOpen ? writtenHandlersOf(reading) : trackEditedTransitionsOf(reading)),
+    writtenIn: trackEditedTransitionsOf,
   };
   return compareDrafts(compositePlan(inThisThread(), drafts, options, rereading), change, options);
 }

@@ -3,6 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { always, outputs, sometimes } from '../../../../index.ts';
 import type { DraftDefinition } from '../../../../model/composite/draft-definition.ts';
 import type { ClaimAnswer } from '../../../../properties/results/result.ts';
+import { proverInputUnderFaults } from '../../../../runs/authors/comparison/composite-options.ts';
+import { draftFrom } from '../../../../runs/inputs/documents.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
+import { attemptingProofs } from '../../../../sims/prover/attempt.ts';
+import { everyFaultOf } from '../../../../sims/systems/composite/proved/faults.ts';
+import { provableOwnProperties } from '../../../../sims/systems/open-composite/on-tables/proved.ts';
 import { type AnyStates, edited, isIn } from '../../../drafts/edited.ts';
 import { KNOWN } from '../../../known.ts';
 import { comparedClaims, failsComparison } from './answers.ts';
@@ -44,7 +50,11 @@ describe('an own property is a claim', KNOWN, () => {
   test('an always is proved under all faults, and a sometimes is reached', async () => {
     expect((await comparedClaims(cancelling('CAS.refused.ABORT'), isCancelled)).claims?.slice(0, 2)).toMatchObject([
       { property: 'possible', verdict: 'passed', detail: 'a run reaches it' },
-      { property: 'cancelled', verdict: 'proved', detail: 'for any number of children, under all faults' },
+      {
+        property: 'cancelled',
+        verdict: 'proved',
+        detail: 'for any number of children, under all faults, with one coordinator',
+      },
     ]);
   });
 
@@ -52,6 +62,29 @@ describe('an own property is a claim', KNOWN, () => {
     const few = always<AnyStates>(({ child }) => child.filter((it: AnyStates) => it.matches('EFFECTUATED')).length < 3);
     const answer = await answerOn(edited({}, { properties: { few } }), ({ isOwn }) => isOwn === true);
     expect(answer).toMatchObject({ property: 'few', verdict: 'broken' });
+  });
+
+  test.each([
+    ['undecided', 'needs five children', ({ child }: AnyStates) => child.length === 5],
+    ['broken', 'never holds', ({ child, log }: AnyStates) => isIn(log, 'ABORT') && isIn(child, 'EFFECTUATED')],
+  ])('a sometimes is %s if it %s', async (verdict, _name, holds) => {
+    const draft = edited({}, { properties: { possible: sometimes<AnyStates>(holds) } });
+    expect(await answerOn(draft, ({ isOwn }) => isOwn === true)).toMatchObject({ verdict });
+  });
+
+  test('an always is not proved if it is false only while the operator waits for the log', async () => {
+    const rare = always<AnyStates>(
+      ({ operator, child, head }) =>
+        !(
+          isIn(operator, 'WRITING') &&
+          isIn(child, 'PREPARED.HOLD') &&
+          isIn(child, 'EFFECTUATED') &&
+          isIn(head, 'DOWN')
+        ),
+    );
+    const draft = draftFrom('rare.ts', edited({}, { properties: { rare } }));
+    const { settings } = provableOwnProperties(draft, proverInputUnderFaults(draft, everyFaultOf(draft).slice(0, 1)));
+    expect([...runToCompletion(attemptingProofs(settings, ['rare'], 1_000_000)).unproved.keys()]).toEqual(['rare']);
   });
 });
 

@@ -6,9 +6,9 @@ import { replay } from '../../../../index.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { CHANGED, type SeparatingSchedule } from '../../../../properties/results/result.ts';
 import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
+import { SeededRunsOfBothDrafts } from '../../../../runs/authors/comparison/compared-runs.ts';
 import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
 import { failureFilesIn } from '../../../../runs/authors/comparison/failure-files.ts';
-import { GenericRuns } from '../../../../runs/authors/comparison/generic/runs.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { boundsFrom } from '../../../../runs/inputs/exploration.ts';
 import type { DraftInput } from '../../../../runs/library/given.ts';
@@ -59,6 +59,9 @@ test.each([
 test('the seeded runs of a draft with roles under --allow', KNOWN, async () => {
   const definition = { ...RELEASING, ...ROLE };
   const drafts = [REFERENCE, draftFrom('wrong.ts', definition)] as const;
-  const { violations } = await new GenericRuns(drafts, optionsUnder('log-outage')).run(CHANGED, ['T1']);
+  const { violations } = await new SeededRunsOfBothDrafts(inThisThread(), drafts, optionsUnder('log-outage')).run(
+    CHANGED,
+    ['T1'],
+  );
   await expectReplays(violations[0]?.run, definition, { extends: 'reference', ...ROLE });
 });

@@ -7,7 +7,8 @@ import { verificationOfComposite } from '../../../../runs/authors/verification/c
 import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
-import { MAIN_SCENARIOS, SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
+import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
+import { GENERIC_SCENARIOS } from '../../../../sims/generic/scenario.ts';
 import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
 import { ALL_FAIRNESS_ASSUMPTIONS } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
@@ -26,7 +27,6 @@ import {
   whyNotJudged,
 } from '../../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
-import { scenariosFor } from '../../../../sims/systems/open-composite/scenarios.ts';
 import { GenericCompositeSystem } from '../../../../sims/systems/open-composite/system.ts';
 import { verifyingGenericDraft } from '../../../../sims/systems/open-composite/verification.ts';
 import { UNINTERRUPTED } from '../../../runs/authors/control.ts';
@@ -88,8 +88,6 @@ interface Seen {
   readonly behaviour: unknown;
 }
 
-const runsOf = (draft: Draft, act: Act) => ({ act, scenarios: scenariosFor(draft, act, MAIN_SCENARIOS), seed: '1' });
-
 /** Nothing of this has the name of the draft. */
 const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) => Seen | Promise<Seen>> = {
   sim(draft, act, { rogueActs }) {
@@ -132,8 +130,7 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
     const { properties, states, edges } = runToCompletion(
       verifyingGenericDraft(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),
     ).result;
-    const runs = new Campaign(new GenericCompositeSystem(draft), runsOf(draft, act)).block(0, 100, true);
-    return { properties, behaviour: [states, edges, runs.hashes.join(), runs.violations] };
+    return { properties, behaviour: [states, edges] };
   },
 };
 
@@ -184,13 +181,13 @@ test.each([
   expect(failing.some(({ property }) => property === 'T2')).toBe(!closes);
 });
 
-test('seeded runs of the generic engine do not pass what it cannot judge', async () => {
+test('stored runs of the generic engine do not pass what it cannot judge', async () => {
   const draft = named('reference+A6_scope=global');
   const how = { inFlight: 1, stop: () => false, progress: () => {} };
   const { result } = await searchCampaign(
     inThisThread(),
     new GenericCompositeSystem(draft),
-    runsOf(draft, plainAct(2)),
+    { act: plainAct(2), scenarios: GENERIC_SCENARIOS, seed: '1' },
     200,
     1,
     how,
