@@ -29,8 +29,8 @@ export interface ClaimPlan {
   /** Claims that have a line only if they are broken, and that a quick check has already seen broken. */
   furtherTheorems?(): Promise<readonly Theorem[]>;
   readonly checks: readonly ComparisonCheck[];
-  /** Those of the checks that are left out once the change has broken a claim, since the author has to repair that first. */
-  readonly slowChecks?: readonly ComparisonCheck[];
+  /** Whether a slow check is left out once the change has broken this property, since the author has to repair that first. */
+  isLeftOutAfter?(broken: string, check: ComparisonCheck): boolean;
   /** What the first searches cover of a claim, in words. */
   bounds(claim: Question): string;
   /** Why the changed draft need not keep a claim. */
@@ -141,8 +141,8 @@ export async function answerClaims(
   }
   const { theorems: questions, checks, doubt } = plan;
   const mayLeaveUntaken = () => options.hasChosenFaults === true || options.acceptsUntaken === true;
-  const hasFailed = (): boolean =>
-    claims.some(({ verdict, required, inBaseline }) => verdict === 'broken' && required && inBaseline !== true);
+  const failed = (): readonly ClaimAnswer[] =>
+    claims.filter(({ verdict, required, inBaseline }) => verdict === 'broken' && required && inBaseline !== true);
   await judge(
     CHANGED,
     {
@@ -151,7 +151,7 @@ export async function answerClaims(
       doubtAbout: (claim) => doubt?.(claim),
       written,
       mayLeaveUntaken,
-      leavesOut: (check) => plan.slowChecks?.includes(check) === true && hasFailed(),
+      leavesOut: (check) => failed().some(({ property }) => plan.isLeftOutAfter?.(property, check)),
       onAnswers,
     },
     options,

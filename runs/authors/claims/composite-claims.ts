@@ -423,7 +423,9 @@ export function compositeClaimPlan(
       ...ofLiveness,
       ...forOthers(withAllFaults(drafts, options, honest)),
     ],
-    slowChecks: [...ofManyLies, ...ofLiveness],
+    // A split is worse than a composite that never ends, so the search for one goes on after that.
+    isLeftOutAfter: (broken, check) =>
+      ofLiveness.includes(check) || (ofManyLies.includes(check) && !isLivenessProperty(drafts, broken)),
     furtherTheorems: () => furtherClaimsBrokenInRuns(changed, runs),
     bounds: (claim) => (isAboutLies(claim) ? lies : first).scope(claim.property),
     excuse: (claim) =>

@@ -127,7 +127,8 @@ test('a dishonest coordinator breaks Theorem 1 if a child believes a peer that h
       REJECTED.on.HAVE_YOU_VOTED = { actions: never };
     },
   });
-  expect(await answerOn(askingPeers, failsComparison)).toMatchObject({ property: 'T1', coordinator: 'dishonest' });
+  const answer = await answerOn(askingPeers, ({ coordinator }) => coordinator === 'dishonest');
+  expect(answer && failsComparison(answer)).toBe(true);
 });
 
 test('a false receipt that the seeded runs have seen is the first answer', async () => {
