@@ -7,7 +7,7 @@ import { verificationOfComposite } from '../../../../runs/authors/verification/c
 import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
-import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
+import { BASE_SCENARIO, SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
 import { GENERIC_SCENARIOS } from '../../../../sims/generic/scenario.ts';
 import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
 import { ALL_FAIRNESS_ASSUMPTIONS } from '../../../../sims/model-checker/liveness/fairness.ts';
@@ -20,6 +20,7 @@ import type { CompositeBounds } from '../../../../sims/systems/composite/model-c
 import { STEP_PROPERTIES } from '../../../../sims/systems/composite/model-checked/observer.ts';
 import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { provableComposite } from '../../../../sims/systems/composite/proved/provable.ts';
+import { timingOf } from '../../../../sims/systems/composite/simulated/timing.ts';
 import {
   ENGINES,
   type Engine,
@@ -88,6 +89,11 @@ interface Seen {
   readonly behaviour: unknown;
 }
 
+function runsOf(draft: Draft, act: Act) {
+  const { delays } = timingOf(act, BASE_SCENARIO, draft.written?.timers);
+  return { act, scenarios: GENERIC_SCENARIOS.map((each) => ({ ...each, delays: [...delays] })), seed: '1' };
+}
+
 /** Nothing of this has the name of the draft. */
 const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) => Seen | Promise<Seen>> = {
   sim(draft, act, { rogueActs }) {
@@ -130,7 +136,9 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
     const { properties, states, edges } = runToCompletion(
       verifyingGenericDraft(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),
     ).result;
-    return { properties, behaviour: [states, edges] };
+    // Some switches change only what is observed, which the runs of the same parties show.
+    const runs = new Campaign(new GenericCompositeSystem(draft), runsOf(draft, act)).block(0, 100, true);
+    return { properties, behaviour: [states, edges, runs.hashes.join(), runs.violations] };
   },
 };
 
@@ -187,7 +195,7 @@ test('stored runs of the generic engine do not pass what it cannot judge', async
   const { result } = await searchCampaign(
     inThisThread(),
     new GenericCompositeSystem(draft),
-    { act: plainAct(2), scenarios: GENERIC_SCENARIOS, seed: '1' },
+    runsOf(draft, plainAct(2)),
     200,
     1,
     how,
