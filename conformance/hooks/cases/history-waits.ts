@@ -95,7 +95,9 @@ export class HistoryWaits {
     if (ms < SHORTEST_SKIP_MS) {
       driver.history.add({ type: 'note', kind: 'timer', text, about: undefined, skippedMs: ms });
       driver.fixture.beforeFault();
-      return clock.jump(ms);
+      await clock.jump(ms);
+      /** A jump gives its jobs only a moment. On a busy machine, the next calls would race with those. */
+      return clock.skipTo(clock.now);
     }
     const hasBalanceChanged = expiring && driver.accounts && (await watchBalance(trial, expiring));
     const skip = ms > LONGEST_SAFE_SKIP_MS ? skipAndNoteGaps : skipAndCheckClocks;

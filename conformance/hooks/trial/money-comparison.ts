@@ -67,6 +67,8 @@ async function findingAfterLag(check: BooksCheck, mostLagMs = MAX_LAG_MS): Promi
   return wrong;
 }
 
+const hasManyOrders = ({ orders }: TestAccount): number => Number(orders.keys().some(({ isOneOfMany }) => isOneOfMany));
+
 export class MoneyComparison {
   /** While this is true, neither a balance nor an invariant fails the run. */
   isStopped = false;
@@ -139,7 +141,9 @@ export class MoneyComparison {
   async compareAll(blame?: Blame, when?: string): Promise<void> {
     const { invariants } = this.parts;
     await this.waitForLag();
-    for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
+    /** A bug that any account shows is not blamed on many orders, also where no history can be shrunk. */
+    const simpleFirst = [...this.lastMoves.keys()].sort((one, other) => hasManyOrders(one) - hasManyOrders(other));
+    for (const account of simpleFirst) await this.compare(account, blame, when);
     if (this.lagMs !== undefined) await this.checkInvariants(invariants?.fullCheck);
     else if (this.isInvariantUnchecked) await this.checkInvariants(invariants?.cheapCheck);
     await this.compareReceived();

@@ -21,11 +21,12 @@ test('a double payment fails although the hooks follow the links of their servic
 });
 
 test(
-  'links that lead past the relay are the first gap of a pass, which advises no option that is set',
+  'links that lead past the relay are the first gap of a pass after the payees, which advises no option that is set',
   KNOWN,
   async () => {
     const run = await (await serviceWith('fixed links')).test('plain');
-    const [first, ...others] = run.result.unseen;
+    const [ofPayees, first, ...others] = run.result.unseen.filter((line) => !line.startsWith('state outside'));
+    expect(ofPayees).toContain('ledger.received');
     expect([run.exitCode, first, others.join()]).toEqual([
       0,
       expect.stringContaining('links to its own address'),

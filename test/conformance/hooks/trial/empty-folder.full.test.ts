@@ -50,7 +50,7 @@ const inTime = (hooks: CreateHooks<Act>, ledger: Ledger) =>
 test('a release on a timeout fails, and the hooks pass without it', KNOWN, async () => {
   const { result, text } = await inTime(hooksWith(true), ledgerIn());
   expect(blamedIn(result), text).toEqual(['reserve hooks/hold-ends-early']);
-  expect(text).toMatch(/the clock moves on by 3614 s. The reservation of key-\d+ was asked for 3659 s/);
+  expect(text).toMatch(/> \d+ +the clock moves on by 60 minutes. A hold of 3659 s has 45 s left/);
   expect((await inTime(hooksWith(false), ledgerIn())).text).toContain('held: 1 passed');
 });
 
