@@ -54,7 +54,10 @@ test('the statements of a top-up in a history are named so', async () => {
     { do: 'post', order: 'o1' },
   ];
   const history = { accounts: { a1: 9_000 }, orders: { o1: { account: 'a1', amount: 1_020, seconds: 3_659 } }, steps };
-  const { text } = await testProgram('both-shares-rounded', { schedule: { scenario: { history }, steps: [] } });
+  const { text } = await testProgram('both-shares-rounded', {
+    schedule: { scenario: { history }, steps: [] },
+    verbose: true,
+  });
   expect(text).toMatch(/top-up .*INSERT INTO balances/);
 });
 
