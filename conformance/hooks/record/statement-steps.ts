@@ -67,9 +67,11 @@ function transactionsOf(trace: Trace, names: NamesOfOrders): readonly (readonly 
     if (first.namedBy === 'key') return namesOrder;
     const { beganAt } = first.statement;
     const isInterrupted = transaction.some(({ statement }) => wasInterrupted(statement));
-    /** Before its first call, an account is only opened, unless the suite has paused a deposit to it. */
+    /** Before its first call, an account is only opened, unless the suite has made a deposit to it. */
     const isAccountInUse =
-      isInterrupted || calls.some((called) => first.orders.includes(called.order) && called.beganAt <= beganAt);
+      isInterrupted ||
+      isOfTopUp(first, trace) ||
+      calls.some((called) => first.orders.includes(called.order) && called.beganAt <= beganAt);
     const isOfTrace = first.namedBy === undefined ? beganAt <= endedAt : namesOrder && isAccountInUse;
     if (!isOfTrace) return false;
     if (isInterrupted) return true;

@@ -122,7 +122,8 @@ export function traceOf(history: CaseHistory, subject?: Order, end = history.fac
   const isShown = (order: Order | undefined): boolean => order?.isHelper !== true || order === subject;
   const start = startOfExperiment(history, end);
   const events = facts.slice(start, end).flatMap((_, offset) => eventAt(history, start + offset) ?? []);
-  const beganAt = events[0]?.at ?? Infinity;
+  const [first] = events;
+  const beganAt = (first?.type === 'note' ? first.topUpBeganAt : undefined) ?? first?.at ?? Infinity;
   const nextExperiment = facts.findIndex((fact, index) => index >= end && fact.type === 'experiment');
   const lastRight = facts.findLastIndex(
     (fact) => fact.type === 'balance right' && fact.order.account === subject?.account,

@@ -47,18 +47,18 @@ for (const { name, function: withMistake } of bugs)
     expect(functionsIn(text), text).toContain(MARKED_ELSEWHERE[name] ?? withMistake);
   });
 
-test('the statements of a top-up in a history are named so', async () => {
+test('the statements of a top-up that a history needs are named so', async () => {
   const steps = [
-    { do: 'reserve', order: 'o1' },
     { do: 'top up', account: 'a1' },
+    { do: 'reserve', order: 'o1' },
     { do: 'post', order: 'o1' },
   ];
-  const history = { accounts: { a1: 9_000 }, orders: { o1: { account: 'a1', amount: 1_020, seconds: 3_659 } }, steps };
+  const history = { accounts: { a1: 1_000 }, orders: { o1: { account: 'a1', amount: 1_020, seconds: 3_659 } }, steps };
   const { text } = await testProgram('both-shares-rounded', {
     schedule: { scenario: { history }, steps: [] },
     verbose: true,
   });
-  expect(text).toMatch(/top-up .*INSERT INTO balances/);
+  expect(text, text).toMatch(/top-up .*INSERT INTO balances/);
 });
 
 searchTest(

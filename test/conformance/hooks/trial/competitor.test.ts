@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { competingAmount } from '../../../../conformance/hooks/trial/competitor.ts';
 
-test('the funds cover a competitor but not both orders, and the two amounts differ', () => {
+test('the funds cover a competitor but not both orders, and the two amounts differ', async () => {
   const check = (amount: number, more: number) => {
     const funds = amount + more;
     const competing = competingAmount(funds, amount);
@@ -13,7 +13,7 @@ test('the funds cover a competitor but not both orders, and the two amounts diff
     [666_667, 333_333],
     [1_800, 900],
   ];
-  fc.assert(fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 50 }), check), {
+  await fc.assert(fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 50 }), check), {
     seed: 1,
     examples,
   });
