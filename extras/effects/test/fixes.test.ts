@@ -27,6 +27,7 @@ const WITH_TWINS = [
   'stores/ports.full',
   'stores/xa.full',
   'systems/confirmation.full',
+  'systems/restart-cause.full',
   'systems/twins.full',
   'systems/waits.full',
   'webhooks.slow',
