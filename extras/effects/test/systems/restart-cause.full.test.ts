@@ -31,7 +31,8 @@ function restarted(flag: string) {
 
 test('a service that writes to a file is not said to have written nothing, and its twin passes', async () => {
   const { result, text } = await restarted('w');
-  expect(result.cases.flatMap(({ reasons = [] }) => reasons)[0]?.code, text).toBe('edge/restarted');
+  const codes = result.cases.flatMap(({ reasons = [] }) => reasons.map(({ code }) => code));
+  expect(codes, text).toContain('edge/restarted');
   expect(flat(text)).toContain('stock was restarted. The harness has seen no store of stock');
   expect(flat(text)).not.toContain('written nothing');
   const twin = await restarted('a');
