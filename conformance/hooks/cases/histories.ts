@@ -134,6 +134,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   trial.driver.beginTrace();
   const longestMs = trial.canReserve ? await longestHoldMs(trial, HOLD_SECONDS.weeks * SECOND) : 0;
   const gapOfWeeks = gapIfWeeksMustNotPass(trial);
+  trial.money.comparesManyOrdersLast = gapOfWeeks !== undefined;
   if (gapOfWeeks !== undefined && longestMs > USUAL_SKIP_MS) noteClockGap(trial, gapOfWeeks);
   const history = await drawn(trial, 'time', {
     ...abilitiesOf(trial),

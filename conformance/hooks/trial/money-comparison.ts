@@ -74,6 +74,8 @@ export class MoneyComparison {
   isStopped = false;
   /** If no balance of the case has lagged, a wrong one gets only a moment. That is for runs which cannot change the verdict. */
   trustsPromptness = false;
+  /** Set this if a failing history cannot be shrunk. A bug that any account shows is then not blamed on many orders. */
+  comparesManyOrdersLast = false;
   private readonly parts: Parts;
   /** The last move on each account that is still compared. */
   private readonly lastMoves = new Map<TestAccount, Move>();
@@ -141,9 +143,9 @@ export class MoneyComparison {
   async compareAll(blame?: Blame, when?: string): Promise<void> {
     const { invariants } = this.parts;
     await this.waitForLag();
-    /** A bug that any account shows is not blamed on many orders, also where no history can be shrunk. */
-    const simpleFirst = [...this.lastMoves.keys()].sort((one, other) => hasManyOrders(one) - hasManyOrders(other));
-    for (const account of simpleFirst) await this.compare(account, blame, when);
+    const accounts = [...this.lastMoves.keys()];
+    if (this.comparesManyOrdersLast) accounts.sort((one, other) => hasManyOrders(one) - hasManyOrders(other));
+    for (const account of accounts) await this.compare(account, blame, when);
     if (this.lagMs !== undefined) await this.checkInvariants(invariants?.fullCheck);
     else if (this.isInvariantUnchecked) await this.checkInvariants(invariants?.cheapCheck);
     await this.compareReceived();
