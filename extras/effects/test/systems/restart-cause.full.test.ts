@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { failedIn, flat, tester } from '../tested.ts';
 
-const { tested } = tester();
+const { tested, written } = tester();
 
 const serving = (handler: string) =>
   `require('node:http').createServer(async ({ method, url }, response) => { ${handler} }).listen(process.env.PORT)`;
@@ -26,13 +26,14 @@ function restarted(flag: string) {
     actions: { buy: { call: 'POST /items/{order}', makes: 'item' } },
     books: { item: { at: 'stock', call: 'GET /items/{order}', state: '/state', stands: ['kept'], gone: ['none'] } },
   };
-  return tested(file, { only: 'restart', jobs: 1 });
+  const steps = [{ fault: 'restart', at: 'buy/shop>stock POST /items/{order}#1' }];
+  const schedule = written({ format: 'composite-finality/effects-failure', version: 1, target: '', breaks: [], steps });
+  return tested(file, { schedule, jobs: 1 });
 }
 
 test('a service that writes to a file is not said to have written nothing, and its twin passes', async () => {
   const { result, text } = await restarted('w');
-  const codes = result.cases.flatMap(({ reasons = [] }) => reasons.map(({ code }) => code));
-  expect(codes, text).toContain('edge/restarted');
+  expect(result.cases.flatMap(({ reasons = [] }) => reasons)[0]?.code, text).toBe('edge/restarted');
   expect(flat(text)).toContain('stock was restarted. The harness has seen no store of stock');
   expect(flat(text)).not.toContain('written nothing');
   const twin = await restarted('a');
