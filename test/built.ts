@@ -49,7 +49,9 @@ export function builtFolder(what: 'command' | 'package'): string {
   if (existsSync(folder)) return folder;
   for (const name of readdirSync(root).filter((each) => each.startsWith(BUILT))) {
     const old = join(root, name);
-    if (Date.now() - statSync(old).mtimeMs > STALE) rmSync(old, { recursive: true, force: true });
+    /** Another worker may have removed the folder meanwhile. */
+    const builtAt = statSync(old, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
+    if (Date.now() - builtAt > STALE) rmSync(old, { recursive: true, force: true });
   }
   const unfinished = mkdtempSync(join(root, `${BUILT}new-`));
   const flags = what === 'command' ? ['--command'] : [];
