@@ -6,7 +6,7 @@
 
 import { isTimerActionOf } from '../successors/action.ts';
 import { NO_MESSAGE_TYPES } from '../successors/message-types.ts';
-import { outlastsFaults } from '../successors/outcome-faults.ts';
+import { OTHER_FAULT, outlastsFaults } from '../successors/outcome-faults.ts';
 import type { Successor } from '../successors/successors.ts';
 
 /** A5, A6 and A7 are assumptions of the draft's Theorem 2. */
@@ -62,6 +62,8 @@ export function isCoveredByAssumptions(step: Successor, fairness: Fairness, isA7
   return remainsPossible(step, fairness);
 }
 
-/** Whether an action that the assumptions cover is owed. */
-export const isRequiredByFairness = ({ delivers }: Successor, { owesNoMessage }: Fairness): boolean =>
-  owesNoMessage !== true || delivers === NO_MESSAGE_TYPES;
+/**
+ * Whether an action that the assumptions cover is owed. An outcome such as a sink's refusal never is: no loop may have it, so no loop would be fair.
+ */
+export const isRequiredByFairness = ({ delivers, outcomeFaults }: Successor, { owesNoMessage }: Fairness): boolean =>
+  (outcomeFaults & OTHER_FAULT) === 0 && (owesNoMessage !== true || delivers === NO_MESSAGE_TYPES);
