@@ -1,5 +1,5 @@
 /**
- * A *story* is a case whose calls were written by hand for one kind of bug. What the other cases catch says more about new bugs, so `.ci/search` gives those
+ * A *story* is a case whose calls are scripted for one kind of bug. What the other cases catch says more about new bugs, so `.ci/search` gives those
  * cases each fault that is recorded with a story.
  */
 import { expect, test } from 'vitest';
