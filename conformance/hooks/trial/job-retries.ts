@@ -71,8 +71,9 @@ export class JobRetries {
     /** The expiry of a hold that a post has left moves the money too, but to the wrong place. */
     const isRight = (await jobs.awaitRetry(hasMoved)) && (await this.balances.differenceIn(account)) === undefined;
     const isExpiry = abandoned !== undefined && (await abandoned.hasExpired());
+    /** Without a job, the report is about the balance before the wait. */
     if (isRight && !isExpiry) jobs.areKnown = true;
-    /** Without a job, the report is about the balance before the wait. */ else this.balances.lastBalance = lastBalance;
+    else this.balances.lastBalance = lastBalance;
   }
 
   /**
