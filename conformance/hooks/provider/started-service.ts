@@ -58,8 +58,8 @@ export interface ServiceProcess {
   restart(launchOf: LaunchOf): Promise<unknown>;
   /** True if the process is computing at this moment. */
   isBusy(): boolean;
-  /** How many processes the service's command has at this moment, such as its workers. */
-  count(): number;
+  /** The processes that the service's command has at this moment, such as its workers. */
+  running(): readonly number[];
 }
 
 /** The service as one case has it. */
@@ -177,7 +177,7 @@ export class StartedService {
         return ensureRunning();
       },
       isBusy: () => this.running?.replicas.isBusy() === true,
-      count: () => this.running?.replicas.count() ?? 0,
+      running: () => this.running?.replicas.running() ?? [],
       hasWorkers: () => this.running?.replicas.hasWorkers() === true,
     };
     return { directUrl: urlAtPort(ports[0] ?? 0), isStarted: true, process, close };

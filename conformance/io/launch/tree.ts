@@ -25,13 +25,14 @@ export const shellPrefixSettingTag = (tag: ProcessTag): string =>
 /** The running processes from `firstPid` on that have a wanted tag, and their children, whose limits `su` may have reset. */
 export function findTaggedProcesses(isWanted: (tag: ProcessTag) => boolean, firstPid = 1): readonly number[] {
   const tagged = pidsStartedSince(firstPid).filter((pid) => isWanted(tagOf(pid)));
-  return [...new Set(tagged.flatMap(withDescendants))].filter(isNoZombie);
+  return [...new Set(tagged.flatMap(withDescendants))].filter(isRunning);
 }
 
-const isNoZombie = (pid: number): boolean => !/\) Z /.test(readProcFile(`${pid}/stat`));
+/** False for a zombie, and for a process that is gone. */
+export const isRunning = (pid: number): boolean => /\) [^Z] [^)]*$/.test(readProcFile(`${pid}/stat`));
 
-/** Counts the process and its running descendants. */
-export const countProcesses = (pid: number): number => withDescendants(pid).filter(isNoZombie).length;
+/** Returns the process and its descendants, as far as they run. */
+export const runningTreeOf = (pid: number): readonly number[] => withDescendants(pid).filter(isRunning);
 
 /** Sends SIGKILL to `foundFirst`, and then to what `find` returns, until it returns nothing new. */
 export function killUntilNoneFound(find: () => readonly number[], foundFirst = find()): void {
