@@ -86,6 +86,15 @@ test('a further test with the same cause points to the first', async () => {
   ]);
 });
 
+test('what only the audit of hooks-plain finds keeps no other case from being judged', async () => {
+  const { failed, skipped } = await shown(cards(refusesARepeat), {
+    cases: ['hooks-plain', 'hooks-overtaking', 'hooks-hold-lasts'],
+  });
+  expect(failed[0]).toContain('A repeated post(key-1) returned "refused"');
+  expect(skipped).not.toContain('not judged: repair hooks-plain first');
+  expect(failed).toHaveLength(2);
+});
+
 const refusesEveryPost = () => ({ post: () => 'refused' });
 
 test('if hooks-plain fails, the other tests are skipped, and the record has their cases as not judged', async () => {
