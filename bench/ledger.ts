@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- ledger [BUILT] [--only service|queue|stores] [--runs N] [--design NAME]`: the suite on right hooks with a `ledger`.
  *
- * - `service`: a service and its database, which the suite starts, beside release 0.12.0 and beside the floor. The floor is the time that
+ * - `service`: a service and its database, which the suite starts, beside release 0.13.0 and beside the floor. The floor is the time that
  *   the same requests take without the harness. BUILT names a built checkout of that release, which is otherwise built first.
  * - `queue`: the same for a service with a job queue. `--design` names one in `test/corpus/hooks/queues/plan.json`.
  * - `stores`: hooks on each kind of store, and the starter in Python.
@@ -20,7 +20,7 @@ import { buildOfCommit } from './support/builds.ts';
 import { measureStores } from './support/hooks-on-stores.ts';
 import { measureStartedService } from './support/started-service.ts';
 
-const RELEASE = '4c1ad5f2';
+const RELEASE = '5467e992';
 const PARTS = ['service', 'queue', 'stores'];
 
 const { values, positionals } = parseArgs({

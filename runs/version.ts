@@ -1,2 +1,2 @@
 /** The package's version; a test keeps it equal to package.json. */
-export const VERSION = '0.13.0';
+export const VERSION = '0.14.0';

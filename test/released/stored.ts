@@ -20,6 +20,7 @@ export const VERSION_OF = {
   a1b72475: '0.10.0',
   '35caa7e3': '0.11.0',
   '4c1ad5f2': '0.12.0',
+  '5467e992': '0.13.0',
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];

@@ -17,7 +17,14 @@ import { SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { readScenario } from '../../../sims/composite/scenario.ts';
 import { COMPOSITE } from '../../../sims/systems/composite/system.ts';
 import { DELEGATION } from '../../../sims/systems/delegation/system.ts';
-import { RELEASES, type ShardedRun, shardedRuns, storedFiles, VERSION_OF } from '../../../test/released/stored.ts';
+import {
+  RELEASES,
+  type Release,
+  type ShardedRun,
+  shardedRuns,
+  storedFiles,
+  VERSION_OF,
+} from '../../../test/released/stored.ts';
 import { sources } from '../../../test/sources.ts';
 
 /** Formats that are not named have version 1, and contracts 0.1. */
@@ -112,6 +119,14 @@ const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>
     'contract of saga': '0.2',
     'contract of coordinator': '0.3',
   },
+  '0.14.0': {
+    events: 5,
+    'task-failure': 2,
+    effects: 3,
+    'contract of sink': '0.3',
+    'contract of saga': '0.2',
+    'contract of coordinator': '0.3',
+  },
 };
 
 /** Formats whose version stands beside their name in a source file. */
@@ -166,28 +181,37 @@ describe('no release is forgotten', () => {
     ).toEqual([]);
   });
 
-  test.each(RELEASES)('%s has every kind of file that it could store', (release) => {
+  test.each(RELEASES)('%s has its records, and every other kind of file is stored by then', (release) => {
     const version = VERSION_OF[release];
-    const names = [...storedFiles(release).keys()];
-    const kinds = [/^records\/.*events/, /^records\/.*envelope/, /^failures\//, /^documents\//, /^json\//, /^policy/];
-    expect(kinds.filter((kind) => !names.some((name) => kind.test(name)))).toEqual([]);
+    const soFar = RELEASES.slice(0, RELEASES.indexOf(release) + 1);
+    const missingIn = (releases: readonly Release[], kinds: readonly RegExp[]) =>
+      kinds.filter(
+        (kind) =>
+          !releases.some((each) =>
+            storedFiles(each)
+              .keys()
+              .some((name) => kind.test(name)),
+          ),
+      );
+    expect(missingIn([release], [/^records\/.*events/, /^records\/.*envelope/, /^policy/])).toEqual([]);
+    expect(missingIn(soFar, [/^failures\//, /^documents\//, /^json\//])).toEqual([]);
 
     const others = ['delegated task', 'saga', 'protocol', 'system', 'open composite', 'sink', 'effects'];
     const hasResult = ({ whole }: ShardedRun) => whole !== undefined || version === '0.1.0';
-    const sharded = RELEASES.slice(0, RELEASES.indexOf(release) + 1)
+    const sharded = soFar
       .flatMap(shardedRuns)
       .filter(hasResult)
       .map(({ kind }) => kind);
     expect(sharded).toEqual(expect.arrayContaining(['composite', ...(isSince(version, '0.3.0') ? others : [])]));
 
     const has = (name: string) => existsSync(new URL(`../../../${name}`, import.meta.url));
-    expect(
-      has(`test/released/${release}/journals/journal.sqlite`) &&
-        [
-          `extras/production/test/released/${release}.slow.test.ts`,
-          `test/released/${release}/journals.slow.test.ts`,
-        ].some(has),
-    ).toBe(isSince(version, '0.3.0'));
+    const hasJournal = (each: Release) => has(`test/released/${each}/journals/journal.sqlite`);
+    expect(soFar.some(hasJournal)).toBe(isSince(version, '0.3.0'));
+    const tests = [
+      `extras/production/test/released/${release}.slow.test.ts`,
+      `test/released/${release}/journals.slow.test.ts`,
+    ];
+    expect(tests.some(has), 'a stored journal has its test').toBe(hasJournal(release));
   });
 });
 

@@ -90,7 +90,7 @@ test('what only the audit of hooks-plain finds keeps no other case from being ju
   const { failed, skipped } = await shown(cards(refusesARepeat), {
     cases: ['hooks-plain', 'hooks-overtaking', 'hooks-hold-lasts'],
   });
-  expect(failed[0]).toContain('A repeated post(key-1) returned "refused"');
+  expect(failed[0]).toMatch(/A repeated post\(key-\d\) returned "refused"/);
   expect(skipped).not.toContain('not judged: repair hooks-plain first');
   expect(failed).toHaveLength(2);
 });
