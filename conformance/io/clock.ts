@@ -118,9 +118,20 @@ export function within<T>(work: Promise<T>, ms: number): Promise<T | undefined> 
 
 const POLL_MS = 20;
 
-/** Polls until the condition holds. Returns false if it still does not hold at one last poll after `withinMs`. */
-export async function waitUntil(condition: () => Promise<boolean>, withinMs: number): Promise<boolean> {
-  for (const until = preciseTime() + withinMs; !(await condition()); await sleep(POLL_MS))
-    if (preciseTime() >= until) return sleep(POLL_MS).then(condition);
+/**
+ * Polls until the condition holds. Returns false if it still does not hold at one last poll after `withinMs`. For a condition that is costly to check, `backOff`
+ * lets each pause be that share of the time so far.
+ */
+export async function waitUntil(
+  condition: () => Promise<boolean>,
+  withinMs: number,
+  { backOff = 0 } = {},
+): Promise<boolean> {
+  const began = preciseTime();
+  while (!(await condition())) {
+    const waitedMs = preciseTime() - began;
+    if (waitedMs >= withinMs) return sleep(POLL_MS).then(condition);
+    await sleep(Math.max(POLL_MS, Math.min(backOff * waitedMs, withinMs - waitedMs)));
+  }
   return true;
 }

@@ -60,10 +60,11 @@ type Blame = Omit<HookViolation, 'saw'>;
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
 async function findingAfterLag(check: BooksCheck, mostLagMs = MAX_LAG_MS): Promise<string | undefined> {
   let wrong: string | undefined;
-  await waitUntil(async () => {
+  const isRight = async (): Promise<boolean> => {
     wrong = await check();
     return wrong === undefined;
-  }, mostLagMs);
+  };
+  await waitUntil(isRight, mostLagMs, { backOff: 0.2 });
   return wrong;
 }
 
