@@ -149,6 +149,23 @@ describe.skipIf(server === undefined)(title, () => {
     expect(collected).toMatchObject({ code: 1, out: expect.stringContaining('agree is violated') });
   });
 
+  it("a worker judges a draft's own property, and so needs its file", async () => {
+    const database = await postgres.create('own_property');
+    const draft = join(cwd, 'never-posts.ts');
+    writeFileSync(
+      draft,
+      `import { always, defineDraft } from 'composite-finality';
+      const neverPosts = always(({ child }) => !child.some((it) => it.matches('EFFECTUATED')));
+      export default defineDraft({ extends: 'reference', properties: { neverPosts } });`,
+    );
+    const { said } = await here(() => enqueue(strict, { ...PLAN, draft, runs: 200, database }));
+    const name = /campaign-\w+/.exec(said)?.[0] ?? expect.unreachable(said);
+    expect((await work(database).ended).err).toContain('0 blocks done here; what is left needs the file');
+    await begin([...COMMAND, 'campaign', 'work', '--workers', '1', '--draft', draft], database).ended;
+    const collected = await begin([...COMMAND, 'campaign', 'collect', name, '--draft', draft], database).ended;
+    expect(collected).toMatchObject({ code: 1, out: expect.stringContaining('neverPosts is violated') });
+  });
+
   it('what fails again and again is shown, never judged, and done once its reason is gone', async () => {
     const database = await postgres.create('failing');
     const plan = { ...PLAN, runs: 4000, database };
