@@ -36,6 +36,8 @@ export class HistoryWaits {
   givesHoldsBack = false;
   /** The holds that the last wait has left just short of their end. */
   private nearlyOver: readonly Order[] = [];
+  /** How far the clock of the hooks had been moved when each hold was made. */
+  private readonly leadsAtReserve = new Map<Order, number>();
   private readonly trial: HooksTrial;
   private readonly orders: () => readonly Order[];
   private readonly skippedBefore: number;
@@ -51,12 +53,15 @@ export class HistoryWaits {
     const { clock } = driver.fixture;
     if (clock === undefined) throw new NotReached('the history has a wait, and the case has no clock');
     const holds = this.orders().filter(({ phase, mayHaveExpired }) => phase === 'held' && !mayHaveExpired);
+    for (const order of holds) this.leadsAtReserve.getOrInsert(order, clock.skippedMs);
+    const lastUseOf = (order: Order): number => this.earliestEndOf(order, clock) - HOLD_LEFT_MS * timeoutFactor;
     const awaited = holds.filter(({ call }) => call.holdMs / SECOND === ofHolds);
     const ends = awaited.map((order) => driver.ages.holdEndOf(order));
-    this.nearlyOver = until === 'before the end' ? awaited : [];
+    const isSureToLast = (order: Order): boolean => !clock.isSkewed || lastUseOf(order) > clock.now;
+    this.nearlyOver = until === 'before the end' ? awaited.filter(isSureToLast) : [];
     const end =
       this.nearlyOver.length > 0
-        ? Math.min(...ends) - HOLD_LEFT_MS * timeoutFactor
+        ? Math.min(...this.nearlyOver.map(lastUseOf))
         : Math.max(clock.now + seconds * SECOND, ...ends.map((each) => each + MINUTE));
     const ms = Math.max(0, end - clock.now);
     const ofAwaited = {
@@ -71,7 +76,11 @@ export class HistoryWaits {
       holds.find((order) => driver.ages.holdEndOf(order) < end),
     );
     if (this.haveHooksStopped) return;
-    for (const order of holds) driver.history.add({ type: 'outlived a wait', order });
+    for (const order of holds) {
+      driver.history.add({ type: 'outlived a wait', order });
+      if (clock.isSkewed && this.earliestEndOf(order, clock) < clock.now)
+        driver.history.add({ type: 'hold is over', order });
+    }
     await this.expectRightBooks(`After ${durationAsText(ms)} in which only jobs and timers could change it`);
   }
 
@@ -85,6 +94,12 @@ export class HistoryWaits {
     this.trial.driver.ages.noteExpiries();
     if (order.mayHaveExpired && this.nearlyOver.includes(order))
       throw new NotReached('the hooks were so slow that the reservation may rightly have expired');
+  }
+
+  /** The end of a hold may have been computed by a clock that stands still, such as that of a store, and may be compared with one that has been moved. */
+  private earliestEndOf(order: Order, clock: HooksClock): number {
+    const skewMs = clock.isSkewed ? (this.leadsAtReserve.get(order) ?? 0) : 0;
+    return this.trial.driver.ages.holdEndOf(order) - skewMs;
   }
 
   /** `expiring` is a hold that ends meanwhile, if any does. */

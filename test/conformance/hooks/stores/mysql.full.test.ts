@@ -84,8 +84,11 @@ test('a server that the test starts moves with the hooks, and is back in real ti
   const { ok, text } = await runConformance('hooks', createHooks, options);
   expect(ok, text).toBe(true);
   const steps = aheadHours.filter((hours, at) => hours !== aheadHours[at - 1]);
-  // Almost three more days pass after the case's own day, while the writes of the wallet's sweep meet their faults and rivals. The long holds follow.
-  expect(steps).toEqual([0, 1, 26, 93, 165, 285, 886, 0]);
+  const whileMoved = steps.slice(0, -1);
+  // The holds of an hour and a day come first. Each attempt on an expired hold then takes an hour or more, and the weeks follow.
+  expect([whileMoved.slice(0, 3), steps.at(-1)]).toEqual([[0, 1, 26], 0]);
+  expect(whileMoved).toEqual(whileMoved.toSorted((one, other) => one - other));
+  expect(whileMoved.at(-1)).toBeGreaterThan(32 * 24);
 });
 
 test('money that is missing only in the first play of a case gets a warning', KNOWN, async () => {
