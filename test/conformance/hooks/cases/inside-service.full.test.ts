@@ -125,8 +125,8 @@ test.each([
   /** A variable whose whole value is the direct URL would be led through the relay. */
   vi.stubEnv('OWN_URL_OF_BOOKS', `${directUrl} `);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const run = await tested(trait, ['post-statements', 'lookup-statements', 'last-funds'], { acceptWarnings });
-  expect([run.exitCode, ...verdictsOf(run)], run.text).toEqual([0, 'not applicable', 'not applicable', 'passed']);
+  const run = await tested(trait, ['last-funds', 'post-statements', 'lookup-statements'], { acceptWarnings });
+  expect([run.exitCode, ...verdictsOf(run)], run.text).toEqual([0, 'passed', 'not applicable', 'not applicable']);
   expect(run.result.unseen.filter((line) => /inside of your|in the database/.test(line))).toEqual([
     expect.stringContaining(why),
   ]);

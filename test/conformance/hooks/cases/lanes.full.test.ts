@@ -17,9 +17,9 @@ const { port } = await foreignRedis();
 const SERVICE = `'${PROGRAMS}/wallet-service.mjs'`;
 const CASES = [
   'plain',
+  'repeats',
   'post-statements',
   'lookup-statements',
-  'repeats',
   'restarts',
   'side-by-side',
   'alike',
@@ -70,7 +70,7 @@ test.each(['', 'two commits'])('the verdicts and gaps do not depend on the lanes
   const [inOne, inTwo] = [await tested({ jobs: 1 }, run), await tested({}, run)];
   expect([inOne.lanes, inTwo.lanes]).toEqual([1, BOTH_LANES]);
   expect([inTwo.verdicts, inTwo.gaps], inTwo.text).toEqual([inOne.verdicts, inOne.gaps]);
-  expect(inTwo.verdicts[1]).toBe(`hooks-post-statements: ${traits === '' ? 'passed' : 'failed'}`);
+  expect(inTwo.verdicts[2]).toBe(`hooks-post-statements: ${traits === '' ? 'passed' : 'failed'}`);
 });
 
 test('under a test runner, the cases run in lanes too, and each test has the verdict of its own case', async () => {

@@ -99,7 +99,7 @@ test('an adapter that signs its requests with the time is not blamed', async () 
 
 test("a pass says that the service's clock stood still, and its record has the option", async () => {
   const run = await tested(createHooks, ['time'], { acceptWarnings: ['clock-not-moved:service'] });
-  expect([run.exitCode, run.result.unseen[0]]).toEqual([
+  expect([run.exitCode, run.result.unseen[2]]).toEqual([
     0,
     expect.stringContaining("service's own clock, which stood still"),
   ]);
@@ -141,16 +141,16 @@ describe('hooks that call the service directly', () => {
     expect([run.exitCode, flat(run)]).toEqual([2, expect.stringContaining('createHooks = ({ providerUrl })')]);
   });
 
-  test('pass without the option, with the address as their first gap, and no wrapper stays', async () => {
+  test('pass without the option, with the address among their first gaps, and no wrapper stays', async () => {
     const methods = () => [Socket.prototype.connect, Object.hasOwn(Socket.prototype, 'write')];
     const before = methods();
     const run = await tested(direct, ['plain'], { provider: undefined, ledger: directLedger });
-    expect([run.exitCode, run.result.unseen[0], methods()]).toEqual([0, expect.stringMatching(line()), before]);
+    expect([run.exitCode, run.result.unseen[2], methods()]).toEqual([0, expect.stringMatching(line()), before]);
   });
 
   test('get that note as a module too', async () => {
     const module = editedAdapter('{ providerUrl = process.env.PAYMENTS_URL }', `_, providerUrl = '${provider}'`);
-    expect((await testModule(module, { ledger: directLedger, cases: ['hooks-plain'] })).result.unseen[0]).toMatch(
+    expect((await testModule(module, { ledger: directLedger, cases: ['hooks-plain'] })).result.unseen[1]).toMatch(
       line(),
     );
   });

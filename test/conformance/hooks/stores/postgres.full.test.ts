@@ -218,7 +218,7 @@ test('`always` on shared tables blames the case that has broken it, and no later
     ['release hooks/wrong-balance'],
     ['failed', 'passed'],
   ]);
-  expect(text).toContain('{ describe, it, always, cases');
+  expect(text).toContain('{ describe, it, always, schedule');
 });
 
 describe('under fast-check', () => {
