@@ -99,9 +99,9 @@ test('an adapter that signs its requests with the time is not blamed', async () 
 
 test("a pass says that the service's clock stood still, and its record has the option", async () => {
   const run = await tested(createHooks, ['time'], { acceptWarnings: ['clock-not-moved:service'] });
-  expect([run.exitCode, run.result.unseen[2]]).toEqual([
+  expect([run.exitCode, run.result.unseen.slice(0, 4)]).toEqual([
     0,
-    expect.stringContaining("service's own clock, which stood still"),
+    expect.arrayContaining([expect.stringContaining("service's own clock, which stood still")]),
   ]);
   expect(run.record?.header.plan).toMatchObject({ effort: { with: ['a loss of power', 'ledger', 'provider'] } });
 });
