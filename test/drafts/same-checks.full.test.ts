@@ -20,7 +20,7 @@ function expectBroken(name: string, claim: RegExp, ...flags: readonly string[]):
 test('a draft with peer messages meets a legal stop among three children', LONG, () => {
   expectBroken(
     'peers-release-after-stop',
-    /^broken +Theorem 1 \(T1\).*a legal stop among three/m,
+    /^broken +Theorem 1 \(T1\).*child 3 answers PREPARED.*is forbidden to post.*POSTS.*takes I_CANNOT.*RELEASES/ms,
     '--accept',
     'I2,I2w',
   );
