@@ -12,14 +12,14 @@ test('the journal still knows its payment, and its child that cannot post', asyn
   cpSync(new URL('../../../../test/released/5467e992/journals', import.meta.url), path, { recursive: true });
   const log = await openDecisionLog(`sqlite:${join(path, 'decisions.sqlite')}`);
   onTestFinished(() => log.close?.());
-  const refused = async () => 'refused' as const;
+  const notNow = async () => 'not now' as const;
   const sink = await createSink({
     sinkId: 'bank',
     journal: await openJournal(`sqlite:${join(path, 'journal.sqlite')}`),
     log,
     keys: JSON.parse(readFileSync(join(path, 'keys.json'), 'utf8')).keys,
     alert() {},
-    hooks: { reserve: refused, post: refused, release: refused, lookup: async () => 'absent' as const },
+    hooks: { reserve: notNow, post: notNow, release: notNow, lookup: async () => 'absent' as const },
   });
   onTestFinished(() => sink.close());
   const status = await sink.handle('sink.status', { compositeId: 'trip-1', childId: 'airline' });
