@@ -36,7 +36,7 @@ export class HistoryWaits {
   givesHoldsBack = false;
   /** The holds that the last wait has left just short of their end. */
   private nearlyOver: readonly Order[] = [];
-  /** How far the clock of the hooks had been moved when each hold was made. */
+  /** How far the clock of the hooks had been moved at the first wait of each hold. It was moved no further than that at the reserve. */
   private readonly leadsAtReserve = new Map<Order, number>();
   private readonly trial: HooksTrial;
   private readonly orders: () => readonly Order[];

@@ -33,7 +33,7 @@ const ifOld = ({ driver }: HooksTrial, order: Order, hook: HookName): SuspectedB
 /** The kit does not wait for a late reserve, so it may stay unclear. It gets a few tries, since hooks that have just started may turn a call away. */
 async function reserveLate(trial: HooksTrial, order: Order): Promise<void> {
   if (!trial.canReserve || order.parent !== undefined) return;
-  /** No request is a day late, and a provider that has forgotten its idempotency keys would take it for a new one. */
+  /** The simulated provider has forgotten its idempotency keys, and would make a new hold even for right hooks that rely on those. */
   if (trial.driver.hasPassedDay) return;
   const suspect = ifOld(trial, order, 'reserve');
   const delays = suspect === undefined ? [] : RETRY_DELAYS_MS.slice(0, 2);
