@@ -4,7 +4,7 @@
  * enforced elsewhere, by the supervisor (a C program) or by `javascript/`. This class tells them through the journal file what the test owns.
  */
 import { lookup } from 'node:dns/promises';
-import { fstatSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
 import { type Address, remoteHostOf } from '../../io/address.ts';
@@ -20,7 +20,14 @@ import { describeUnfencedAddon } from './javascript/addons.ts';
 import { behindFence, FenceGuard, openDescriptors, outsideFence } from './javascript/guard.ts';
 import { fenceThisProcess } from './javascript/index.ts';
 import type { FenceJournal } from './journal.ts';
-import { hasSeenFuture, rememberFuture, shareWithLastingFence, warnOfLastingFence } from './lasting.ts';
+import {
+  fenceLeftoversOfSetups,
+  hasRunSetupFunction,
+  hasSeenFuture,
+  rememberFuture,
+  shareWithLastingFence,
+  warnOfLastingFence,
+} from './lasting.ts';
 import { newJournal } from './new-journal.ts';
 import { commandOfUnfencedChild, commandWithoutNode, hasRunNode, noteStart, withPreload } from './node-starts.ts';
 import { belongsToTest, isFileAt, realPathOf } from './own-files.ts';
@@ -180,6 +187,10 @@ export class Fence implements CommandFence {
     writeFileSync(this.journal.raisedFlagPath, '');
     this.journal.add('stays', 'raised');
     if (this.guard !== undefined) this.openGuard(this.guard);
+    if (!hasRunSetupFunction()) return;
+    fenceThisProcess({ findScript: preloadScript, isWholeProcess: false });
+    fenceLeftoversOfSetups(pathOfSupervisor);
+    shareWithLastingFence(this.journal);
   }
 
   /** Runs a user's JavaScript in this process, and all that it starts, behind the fence. */
@@ -238,10 +249,9 @@ export class Fence implements CommandFence {
   /** A logger that has opened its file behind the fence goes on writing to the private copy, also for the user's other tests. */
   private warnOfOpenCopies(): void {
     const copies = [...(this.guard?.privateCopies ?? [])];
-    const openFiles =
-      copies.length === 0 ? [] : openDescriptors().flatMap((each) => undefinedIfThrows(() => fstatSync(each)) ?? []);
+    const open = copies.length === 0 ? [] : openDescriptors();
     for (const [copy, original] of copies)
-      if (openFiles.some((file) => isFileAt(file, copy)))
+      if (open.some(({ file }) => isFileAt(file, copy)))
         warnOfLastingFence(`${original} is still open as a private copy, so what this process writes there is lost`);
   }
 

@@ -1,7 +1,7 @@
 /**
  * The fence that lasts until this process ends. A function and its module cannot be discarded as a process can, and may act on a time that they have seen long
  * after their case: a logger rolls its files when the clock jumps back. So once a fence was raised around JavaScript in this process, the lasting fence takes
- * over the jobs of each case that has ended. For hooks that are a function, it also takes over:
+ * over the jobs of each case that has ended, and the workers that a `setup` function has left running. For hooks that are a function, it also takes over:
  *
  * - the timers that were running before the function's first case, such as those that its module has started at its import;
  * - the calls that `javascript/stopped-calls.ts` recognises, whoever makes them.
@@ -12,12 +12,12 @@ import { AsyncResource, createHook, executionAsyncResource } from 'node:async_ho
 import { folderUntilExit } from '../../io/launch/janitor.ts';
 import { realProcess } from '../../io/real-process.ts';
 import { isOwnTimer } from '../../io/timers.ts';
-import { enterUnlessFenced, FenceGuard, lasting, outsideFence } from './javascript/guard.ts';
+import { behindFence, enterUnlessFenced, FenceGuard, lasting, outsideFence } from './javascript/guard.ts';
 import type { FenceJournal } from './journal.ts';
 import { newJournal } from './new-journal.ts';
 
 const WHY =
-  'Hooks in this process have seen a clock that was far ahead, so their code stays fenced. Give their suite a test file of its own, or test them as a module.';
+  'Hooks in this process have seen a clock that was far ahead, so their code stays fenced, and so does a worker that `database.setup` has left running. Give their suite a test file of its own, or test them as a module.';
 
 /** The source texts of the functions that have been behind a raised fence. */
 export const functionsWithFuture: Set<string> = new Set();
@@ -57,6 +57,30 @@ function openLastingGuard(findSupervisor: FenceGuard['findSupervisor']): FenceGu
 export function rememberFuture({ findSupervisor }: FenceGuard, source: string | undefined): void {
   lasting.guard ??= outsideFence(() => openLastingGuard(findSupervisor));
   if (source !== undefined) functionsWithFuture.add(source);
+}
+
+/** What each `setup` function that has returned may have left running. */
+const leftoversOfSetups: { areFenced: boolean }[] = [];
+
+export const hasRunSetupFunction = (): boolean => leftoversOfSetups.length > 0;
+
+/**
+ * Runs the user's function that makes the tables of a store. That function is not fenced. But it may leave a worker running, such as that of a queue, whose
+ * jobs become due when the store's clock moves.
+ */
+export async function runSetupFunction(setup: () => unknown): Promise<void> {
+  const leftovers = { areFenced: false };
+  try {
+    await behindFence({ find: () => (leftovers.areFenced ? lasting.guard : undefined) }, setup);
+  } finally {
+    leftoversOfSetups.push(leftovers);
+  }
+}
+
+/** Call this when any fence is raised. */
+export function fenceLeftoversOfSetups(findSupervisor: FenceGuard['findSupervisor']): void {
+  lasting.guard ??= outsideFence(() => openLastingGuard(findSupervisor));
+  for (const leftovers of leftoversOfSetups) leftovers.areFenced = true;
 }
 
 /** A job from an earlier case may work for this one, as a pool does. So the lasting fence gets the folders and servers of each fence. */

@@ -2,29 +2,14 @@
  * Finds the connections that a native addon has made, such as those of a database client in C. The fence in JavaScript cannot block them, so `addons.ts` asks
  * whether one leads outside the test. A socket counts as an addon's if Node's diagnostic report has no handle for it.
  */
-import { fstatSync } from 'node:fs';
 import { addressText } from '../../../io/address.ts';
 import { fieldsOf } from '../../../io/fields.ts';
 import { ownConnections } from '../../../io/launch/sockets.ts';
-import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { processReport } from '../../../io/real-process.ts';
 import { ownerOfAddress } from '../own-servers.ts';
-import { type FenceGuard, openDescriptors } from './guard.ts';
+import type { FenceGuard, OpenDescriptor } from './guard.ts';
 
-const STDERR = 2;
 const UNKNOWN_SERVER = 'a server that the test cannot name';
-
-interface OpenSocket {
-  readonly descriptor: number;
-  readonly inode: number;
-}
-
-function openSockets(): readonly OpenSocket[] {
-  return openDescriptors().flatMap((descriptor) => {
-    const file = descriptor > STDERR ? undefinedIfThrows(() => fstatSync(descriptor)) : undefined;
-    return file?.isSocket() ? { descriptor, inode: file.ino } : [];
-  });
-}
 
 /** Returns the descriptors of Node's own handles. A handle of the type `poll` is left out, since Node watches an addon's socket through such a handle. */
 function descriptorsOfNode(): readonly unknown[] {
@@ -34,8 +19,11 @@ function descriptorsOfNode(): readonly unknown[] {
 }
 
 /** Names a server outside the test to which an addon is connected, or may be. */
-export function serverOfAddon({ journal, harmlessSockets }: FenceGuard): string | undefined {
-  const sockets = openSockets();
+export function serverOfAddon(
+  { journal, harmlessSockets }: FenceGuard,
+  open: readonly OpenDescriptor[],
+): string | undefined {
+  const sockets = open.flatMap(({ descriptor, file }) => (file.isSocket() ? { descriptor, inode: file.ino } : []));
   const unseen = sockets.filter(({ inode }) => !harmlessSockets.has(inode));
   if (unseen.length === 0) return undefined;
   const connections = ownConnections();

@@ -3,7 +3,7 @@
  * can stop. So a program counts as unfenced if its addon has a file or a connection outside the test open. If the addon opens one behind the raised fence, its
  * next call fails.
  */
-import { closeSync, constants, fstatSync, openSync, readSync, type Stats, writeSync } from 'node:fs';
+import { closeSync, constants, existsSync, openSync, readSync, type Stats, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fieldsOf } from '../../../io/fields.ts';
 import { isHarnessFile } from '../../../io/harness-files.ts';
@@ -12,9 +12,15 @@ import { processReport, realProcess } from '../../../io/real-process.ts';
 import { setImmediate } from '../../../io/timers.ts';
 import { belongsToTest, isFileAt, outsideFileAt, realPathOf } from '../own-files.ts';
 import { serverOfAddon } from './addon-sockets.ts';
-import { type FenceGuard, fenceError, type InterceptedCall, openDescriptors, wrap, wrapIfPossible } from './guard.ts';
-
-const STDERR = 2;
+import {
+  type FenceGuard,
+  fenceError,
+  type InterceptedCall,
+  type OpenDescriptor,
+  openDescriptors,
+  wrap,
+  wrapIfPossible,
+} from './guard.ts';
 
 /** The exports and prototypes whose methods are wrapped. */
 const watched = new WeakSet<object>();
@@ -32,14 +38,21 @@ interface OpenFile {
  * Returns the files outside the test that this process has open for writing. The test is a write of no bytes, which changes nothing, and fails on a descriptor
  * that is not writable.
  */
-export function writableFilesOutside({ journal }: FenceGuard): readonly OpenFile[] {
-  return openDescriptors().flatMap((descriptor): OpenFile | [] => {
-    if (descriptor <= STDERR || isHarnessFile(descriptor)) return [];
-    const file = undefinedIfThrows(() => fstatSync(descriptor));
-    if (!file?.isFile() || undefinedIfThrows(() => writeSync(descriptor, '')) === undefined) return [];
+export function writableFilesOutside(
+  { journal, filesOfTest }: FenceGuard,
+  open: readonly OpenDescriptor[] = openDescriptors(),
+): readonly OpenFile[] {
+  return open.flatMap(({ descriptor, file }): OpenFile | [] => {
+    if (!file.isFile() || isHarnessFile(descriptor) || filesOfTest.get(file.ino) === file.birthtimeMs) return [];
+    if (undefinedIfThrows(() => writeSync(descriptor, '')) === undefined) return [];
     const name = outsideFileAt(journal, descriptor, file);
+    if (name === undefined) {
+      /** Some file systems keep no time of creation. */
+      if (file.birthtimeMs > 0) filesOfTest.set(file.ino, file.birthtimeMs);
+      return [];
+    }
     const isReadable = undefinedIfThrows(() => readSync(descriptor, Buffer.alloc(1), 0, 1, 0)) !== undefined;
-    return name === undefined ? [] : { name, file, isReadable };
+    return { name, file, isReadable };
   });
 }
 
@@ -47,19 +60,20 @@ export function writableFilesOutside({ journal }: FenceGuard): readonly OpenFile
  * Names an addon's file outside the test. Nobody has seen who opened a file before the guard began. Such a file is taken for a log of Node
  * if it can only be written, since a database reads its files too.
  */
-function fileOfAddon(guard: FenceGuard): string | undefined {
+function fileOfAddon(guard: FenceGuard, open: readonly OpenDescriptor[]): string | undefined {
   const isOfNode = ({ file, isReadable }: OpenFile): boolean =>
     (!isReadable && guard.earlierFiles.has(file.ino)) ||
     guard.filesOfNode.values().some((path) => isFileAt(file, path));
-  const open = writableFilesOutside(guard).find((each) => !isOfNode(each));
-  const hasAddon = open !== undefined && processReport().sharedObjects.some((path) => path.endsWith('.node'));
-  return hasAddon ? open.name : undefined;
+  const found = writableFilesOutside(guard, open).find((each) => !isOfNode(each));
+  const hasAddon = found !== undefined && processReport().sharedObjects.some((path) => path.endsWith('.node'));
+  return hasAddon ? found.name : undefined;
 }
 
 export function describeUnfencedAddon(guard: FenceGuard): string | undefined {
-  const file = fileOfAddon(guard);
+  const open = openDescriptors();
+  const file = fileOfAddon(guard, open);
   if (file !== undefined) return `an addon, which has ${file} open for writing`;
-  const server = hasWatchedAddon ? serverOfAddon(guard) : undefined;
+  const server = hasWatchedAddon ? serverOfAddon(guard, open) : undefined;
   return server && `an addon, which is connected to ${server}`;
 }
 
@@ -80,7 +94,9 @@ function isDatabase(path: string): boolean {
 function refuseOutsideDatabase({ guard: { journal }, values }: InterceptedCall): void {
   const texts = values.filter((each): each is string => typeof each === 'string' && each.length < LONGEST_PATH);
   for (const path of texts.map((text) => text.replace(/^file:|\?.*/g, ''))) {
-    if (!undefinedIfThrows(() => isDatabase(path)) || belongsToTest(journal, realPathOf(path, true))) continue;
+    /** The test's own database is never opened here, since closing any descriptor of a file ends all locks that this process has on the file. */
+    if (!existsSync(path) || belongsToTest(journal, realPathOf(path, true))) continue;
+    if (!undefinedIfThrows(() => isDatabase(path))) continue;
     journal.add('refused', realPathOf(path, true));
     throw fenceError('EROFS', path);
   }
@@ -101,7 +117,8 @@ function handleAddonCall(call: InterceptedCall): unknown {
     return proceed();
   }
   refuseOutsideDatabase(call);
-  const outside = fileOfAddon(guard) ?? serverOfAddon(guard);
+  const open = openDescriptors();
+  const outside = fileOfAddon(guard, open) ?? serverOfAddon(guard, open);
   if (outside === undefined) return proceed();
   guard.journal.add('refused', outside);
   throw fenceError('EROFS', outside);

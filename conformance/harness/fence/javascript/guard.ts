@@ -4,7 +4,7 @@
  * remembers which files, sockets and threads the fenced code has opened.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { fstatSync, readdirSync, statSync } from 'node:fs';
+import { fstatSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { undefinedIfThrows } from '../../../io/launch/tree.ts';
 import { realProcess } from '../../../io/real-process.ts';
@@ -35,18 +35,32 @@ interface GuardSetting {
 type NativeModule = Readonly<Record<string, unknown>>;
 const nativeModules = new Map<string, NativeModule>();
 
-export const openDescriptors = (): readonly number[] =>
-  (undefinedIfThrows(() => readdirSync('/dev/fd')) ?? []).map(Number);
+const STDERR = 2;
+
+export interface OpenDescriptor {
+  readonly descriptor: number;
+  readonly file: Stats;
+}
+
+/** Returns the files and sockets that this process has open, apart from stdin, stdout and stderr. */
+export function openDescriptors(): readonly OpenDescriptor[] {
+  const descriptors = (undefinedIfThrows(() => readdirSync('/dev/fd')) ?? []).map(Number);
+  return descriptors.flatMap((descriptor) => {
+    const file = descriptor > STDERR ? undefinedIfThrows(() => fstatSync(descriptor)) : undefined;
+    return file === undefined ? [] : { descriptor, file };
+  });
+}
 
 export class FenceGuard {
   readonly journal: FenceJournal;
   /** When the fence was created, by the clock of the file system. */
   readonly beganAt: number;
   /** The inodes of the files that this process had open before the guard began. */
-  readonly earlierFiles = new Set(openDescriptors().map((each) => undefinedIfThrows(() => fstatSync(each).ino)));
+  readonly earlierFiles = new Set(openDescriptors().map(({ file }) => file.ino));
   /** The files that any code has opened for writing through Node since then. An addon has opened all others. */
   readonly filesOfNode = new Set<string>();
-
+  /** The open files that are known to belong to the test. A new file may get the inode of a deleted one, so each inode has its time of creation. */
+  readonly filesOfTest = new Map<number, number>();
   /** The inodes of the sockets that Node has made, or that lead to the test. */
   readonly harmlessSockets = new Set<number>();
   /** The ids of the worker threads that fence themselves. */
@@ -112,7 +126,8 @@ export class FenceGuard {
   }
 }
 
-export const behindFence = <Result>(guard: FenceGuard, work: () => Result): Result => current.run(guard.find, work);
+export const behindFence = <Result>(guard: Pick<FenceGuard, 'find'>, work: () => Result): Result =>
+  current.run(guard.find, work);
 
 export const outsideFence = <Result>(work: () => Result): Result => current.run(null, work);
 

@@ -195,6 +195,21 @@ test('a server that the user has named can be reached', async () => {
   expect([state().heard, fence.interference.refused]).toEqual(['delete', undefined]);
 });
 
+test('a file outside is found under the descriptor that a file of the test has had', () => {
+  const [elsewhere, fence] = [folder(), raisedFence()];
+  onTestFinished(elsewhere.remove);
+  const isListed = () =>
+    fence
+      .inside(() => writableFilesOutside(currentGuard() ?? expect.unreachable()))
+      .some(({ name }) => name.endsWith('/books'));
+  const own = fs.openSync(join(ofTest.path, 'books'), 'w+');
+  expect(isListed()).toBe(false);
+  fs.closeSync(own);
+  const foreign = fs.openSync(join(elsewhere.path, 'books'), 'w+');
+  onTestFinished(() => fs.closeSync(foreign));
+  expect(isListed()).toBe(true);
+});
+
 test('a file that the harness keeps open for an earlier run is not taken for the database of an addon', () => {
   const earlierRun = folder();
   const descriptor = openHarnessFile(join(earlierRun.path, 'time'));

@@ -182,6 +182,25 @@ describe('after a long skip', () => {
     expect(output).toContain('of-user were ignored');
   });
 
+  test.each([
+    ['is fenced', false],
+    ['acts if `longSkips` lifts the fence', true],
+  ])('a worker that a setup function has left running %s', async (_, longSkips) => {
+    const code = `const { rmSync, writeFileSync } = await import('node:fs');
+      async function setup({ databaseUrl }) {
+        await rowsAt(databaseUrl, "CREATE TABLE outbox (n int); CREATE TABLE jobs AS SELECT now() + interval '1 hour' AS due");
+        writeFileSync(${text(join(elsewhere, 'of-setup'))}, '');
+        const work = async () => (await rowsAt(databaseUrl, 'SELECT 1 FROM jobs WHERE due < now()')).length > 0 && rmSync(${text(join(elsewhere, 'a.log'))});
+        setInterval(() => work().catch(() => {}), 50);
+      }
+      await suite(${MODULE}, ['hooks-time'], { database: { kind: 'postgres', setup }, longSkips: ${longSkips} })`;
+    const output = await asUsersTest(code, { ...planOf([]), memory: 'store' });
+    const [isLogKept, hasSetupWritten] = ['a.log', 'of-setup'].map((name) => existsSync(join(elsewhere, name)));
+    expect([isLogKept, hasSetupWritten], output).toEqual([!longSkips, true]);
+    expect(output.includes('a.log were ignored'), output).toBe(!longSkips);
+    expect(output).toContain('hooks-time: exit 0');
+  });
+
   test("log4js loses no file when the user's next test logs a line, and that test loses no write in silence", async () => {
     const packages = installed('log4js-6.9.1', ['log4js@6.9.1']);
     planOf([]);

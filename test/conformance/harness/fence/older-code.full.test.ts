@@ -148,6 +148,21 @@ test.each([
   ],
 ])('%s', async (_, parts, expected) => expect(await outcomeOf(parts)).toEqual(expected));
 
+test("an addon keeps its lock on the test's database when it opens that database a second time", async () => {
+  const own = text(join(path, 'locked.db'));
+  const writer = `new (require('node:sqlite').DatabaseSync)(${own}).exec('BEGIN IMMEDIATE')`;
+  const parts = {
+    atImport: `let Database; const connections = []`,
+    call: `Database = require('libsql')`,
+    job: `connections.push(new Database(${own}));
+      connections[0].exec('CREATE TABLE t (n); BEGIN IMMEDIATE');
+      connections.push(new Database(${own}))`,
+    afterCase: `const { stderr } = require('child_process').spawnSync(process.execPath, ['-e', ${text(writer)}]);
+      require('assert').match(String(stderr), /database is locked/)`,
+  };
+  expect(await outcomeOf(parts)).toEqual({});
+});
+
 test.each([
   ['is missing', 'delete process.binding'],
   ['gives copies', 'process.binding = (name) => ({ ...binding(name) })'],
