@@ -93,7 +93,13 @@ describe.each(RELEASES)('the shards and policies of %s', (release) => {
       const { code, err } = run('runs merge --workers 1 --events merged', ...shards);
       const [then, now] = [record(whole), record('merged')];
       expect([code, now.header.release], err).toEqual([then.end?.exitCode, VERSION_OF[release]]);
-      expect(verdicts(now)).toEqual(verdicts(then));
+      /** A merged run lists its cases in today's order. */
+      const isCaseOfHooks = (verdict: string) => verdict.startsWith('hooks-');
+      const withSortedCases = (all: readonly string[]) => [
+        all.filter((each) => !isCaseOfHooks(each)),
+        all.filter(isCaseOfHooks).toSorted(),
+      ];
+      expect(withSortedCases(verdicts(now))).toEqual(withSortedCases(verdicts(then)));
     });
 
   test.each(filesOf(release, /^(policy|baseline).*\.json$/))('%s is read whole', (name) => {
