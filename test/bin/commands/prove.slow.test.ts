@@ -136,9 +136,14 @@ for (const name of ['third-crash', 'three-votes'])
     expect(run('verify --no-proofs --draft', unbounded(name))).toMatchObject({ code: 0 });
   });
 
-fullTest('compare searches larger composites for a claim that has no proof', () => {
+fullTest('compare breaks a claim that fails only from four children on', () => {
   const { code, out } = run('compare --allow refusal reference', unbounded('three-votes'));
-  expect([code, out]).toEqual([1, expect.stringMatching(/^broken +No split .*\(4 children\)/m)]);
+  expect([code, out]).toEqual([1, expect.stringMatching(/^broken +No split .*\bchild 4 answers PREPARED/ms)]);
+});
+
+fullTest('compare searches with more faults for a claim that has no proof', () => {
+  const { code, out } = run('compare --allow child-crash reference', unbounded('third-crash'));
+  expect([code, out]).toEqual([1, expect.stringMatching(/^broken +No split .*\(2 children and child-crash\)/m)]);
 });
 
 fullTest('compare says that a proof is lost where its searches see nothing', () => {

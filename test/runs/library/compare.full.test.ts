@@ -31,13 +31,14 @@ test('a commit on two votes of three is broken, although the draft has a role', 
   expect(verdictsOf(outcome)).toMatchObject({ 'No split': 'broken' });
 });
 
-test.each([pathInPackage('examples/drafts/ask-the-peers.ts'), input('last-agent-asked-last')])(
-  '%s gets five proofs',
-  async (draft) => {
-    const { outcome } = await until('run', draft);
-    expect(Object.values(verdictsOf(outcome))).toEqual(Array(5).fill('proved'));
-  },
-);
+/** On the generic engine, a draft's own property is only searched. */
+test.each([
+  [pathInPackage('examples/drafts/ask-the-peers.ts'), ['passed']],
+  [input('last-agent-asked-last'), []],
+])('%s gets five proofs', async (draft, ofOwnProperties) => {
+  const { outcome } = await until('run', draft);
+  expect(Object.values(verdictsOf(outcome))).toEqual([...Array(5).fill('proved'), ...ofOwnProperties]);
+});
 
 test('a role can count to the number of children', async () => {
   const options = { draft: input('votes-in-log'), children: 3, allow: 'refusal', runs: 0, closure: false };
