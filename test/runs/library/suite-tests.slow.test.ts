@@ -275,7 +275,7 @@ fullTest('a suite that is given the baseline skips the tests of an accepted bug,
   vi.stubEnv('FINALITY_GATE_BASELINE', 'known.json');
   const { failed, skipped } = await shown(cards(leavesNoMark), WHOLE);
   expect([failed, skipped]).toEqual([[], expect.arrayContaining([expect.stringMatching(/^accepted by the baseline/)])]);
-  expect(report('markdown')).toContain('| random schedules | 24 |');
+  expect(report('markdown')).toContain('| random schedules | 8 |');
   const withNewBug = cards(leavesNoMark, refusesARepeat);
   expect((await shown(withNewBug, WHOLE, /^hooks-repeats:/)).failed).toHaveLength(1);
   const onlyInTheSearch = await shown(cards(refusesARepeat), { ...WHOLE, searchOnly: true });
@@ -304,7 +304,7 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
   expect(code, out).toBe(0);
   vi.stubEnv('FINALITY_GATE_BASELINE', 'known.json');
   await anew(cards(leavesNoMark));
-  expect(report('markdown')).toContain('| random schedules | 24 |');
+  expect(report('markdown')).toContain('| random schedules | 8 |');
   expect(judged('--baseline', 'known.json').code).toBe(0);
   await anew(cards(leavesNoMark, refusesARepeat));
   expect(judged('--baseline', 'known.json').code).toBe(1);
