@@ -32,6 +32,8 @@ import { createLog } from './log.ts';
 
 describeConformance('log', createLog, { describe, it });
 END
+# The page says that only the import differs under node:test.
+sed "s/from 'vitest'/from 'node:test'/" finality.test.ts >finality.node.ts
 before=$(ls -A)
 
 export TMPDIR=$work/tmp NO_COLOR=1
