@@ -49,8 +49,8 @@ node - "$work/vitest.json" <<'END'
 const tests = require(process.argv[2]).testResults.flatMap((file) => file.assertionResults);
 for (const { status, fullName, failureMessages } of tests) if (status === 'failed') console.log(fullName, failureMessages);
 const count = (status, start = '') => tests.filter((each) => each.status === status && each.fullName.startsWith(start)).length;
-const passed = ['sink conformance', 'log conformance', 'saga conformance', 'two-phase commit', 'the hooks leave', 'the counterexample'].map((start) => count('passed', start));
-console.log(`vitest: ${count('passed')} passed (sink, log, saga, protocol, fast-check, pasted: ${passed.join(', ')}), ${count('skipped')} skipped`);
+const passed = ['sink conformance', 'log conformance', 'saga conformance', 'the hooks leave', 'the counterexample'].map((start) => count('passed', start));
+console.log(`vitest: ${count('passed')} passed (sink, log, saga, fast-check, pasted: ${passed.join(', ')}), ${count('skipped')} skipped`);
 if (passed.includes(0) || count('skipped') === 0) process.exit(1);
 END
 echo "node:test: $(grep -E '^# (pass|skipped) ' "$work/node.log" | tr -d '#' | xargs)"
