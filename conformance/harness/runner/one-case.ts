@@ -78,7 +78,11 @@ async function runWithControls(source: CaseSource, context: CaseContext, others:
 
   // Each trial of a control run gets a new id, because a server that outlives a trial must not see the same ids twice.
   let controlTrials = 0;
-  const makeControlCase = (): RunnableCase => ({ ...source.again(), id: `${result.id}-control-${++controlTrials}` });
+  const makeControlCase = (): RunnableCase => {
+    const testCase = source.again();
+    /** The role finds the steps of a case by the id of the whole case. */
+    return { ...testCase, id: `${testCase.id}-control-${++controlTrials}`, partOf: testCase.partOf ?? testCase.id };
+  };
 
   /** Only the result of a control run is used. What it has found out about the target is dropped. */
   const runControl = async (control: ReplayControl | 'unsupervised'): Promise<CaseResult> => {
